@@ -20,6 +20,7 @@ pub mod ids;
 pub mod import;
 pub mod manifest;
 pub mod no_op_faults;
+pub(crate) mod overrides;
 pub mod params;
 pub mod products;
 mod promises;

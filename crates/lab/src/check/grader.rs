@@ -9,7 +9,7 @@ use crate::check::consistency::{self, Consistency};
 use crate::check::grade::Grade;
 use crate::check::promises::{self, CheckRequest, CheckResult, Evidence};
 use crate::check::remedy::{self, Remedy};
-use crate::check::{code, design, explain, ignored, liveness, warnings};
+use crate::check::{code, design, explain, ignored, liveness, unused_fields, warnings};
 use crate::run::checker::ViolationMark;
 use crate::run::checker::finding::Finding;
 use crate::run::experiment::Experiment;
@@ -84,7 +84,7 @@ pub(crate) trait Grader {
 
     /// Warns about what the document declares but the run ignores.
     fn ignored_entries(&self, run: &Experiment) -> Vec<String> {
-        warnings::leader_fault_warnings(run)
+        [warnings::leader_fault_warnings(run), unused_fields::warnings(run)].concat()
     }
 
     /// Warns about the settings that have no effect.
@@ -106,7 +106,11 @@ pub(crate) fn grader(experiment: &Experiment) -> &'static dyn Grader {
 
 struct BuiltInGrader;
 
-impl Grader for BuiltInGrader {}
+impl Grader for BuiltInGrader {
+    fn run_warnings(&self, run: &Experiment) -> Vec<String> {
+        Vec::from_iter(ignored::unretried_write(run))
+    }
+}
 
 struct DesignGrader;
 

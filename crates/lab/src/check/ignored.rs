@@ -3,21 +3,23 @@
 //! Unlike a system's own warnings, these never excuse a violation.
 
 use netsplit_protocols::parts::record::Cap;
-use netsplit_scenario::{Fault, Scenario, limits};
+use netsplit_scenario::{Fault, Operation, Scenario, limits};
 use netsplit_sim::small::Map;
 use serde_json::Value;
 
+use crate::catalog::overrides::can_override;
+use crate::check::warnings::timelines;
 use crate::i18n::labels;
 use crate::i18n::numbers::{format_count, format_duration, format_time};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
-use crate::run::setup::system_setup;
+use crate::run::setup::{node_index, system_setup};
 use crate::run::timeline::entry::Origin;
 
 /// Random faults arrive as a Poisson process, so they can reach their limit this much earlier than on average.
 const CHAOS_MARGIN: f64 = 0.96;
 
-/// Warns about each count that the scenario sets above its cap, and about each setting that a single node cannot override.
+/// Warns about each count that the scenario sets above its cap, and about each override that does not apply.
 pub(super) fn settings(experiment: &Experiment) -> Vec<String> {
     let algorithm = experiment.instance().algorithm();
     let setup = system_setup(&experiment.scenario, algorithm);
@@ -34,14 +36,59 @@ pub(super) fn settings(experiment: &Experiment) -> Vec<String> {
             warnings.push(translate(warning, &args));
         }
     }
-    let is_shared = |id: &&String| algorithm.node_params.is_some_and(|ids| !ids.contains(&id.as_str()));
     for (node, params) in &experiment.scenario.system.overrides {
-        for id in params.keys().filter(is_shared) {
-            let args = [("setting", labels::param_named(algorithm, id)), ("node", node.clone())];
-            warnings.push(translate("warning-override", &args));
-        }
+        warnings.extend(params.keys().filter_map(|id| override_warning(experiment, node, id)));
     }
     warnings
+}
+
+fn override_warning(experiment: &Experiment, node: &str, id: &str) -> Option<String> {
+    let algorithm = experiment.instance().algorithm();
+    let message = if !has_node(experiment, node) {
+        "warning-override-no-node"
+    } else if can_override(algorithm, node, id) {
+        return None;
+    } else if algorithm.node_params.iter().any(|params| params.allows(id)) {
+        "warning-override-other-nodes"
+    } else {
+        "warning-override"
+    };
+    Some(translate(message, &[("setting", labels::param_named(algorithm, id)), ("node", node.to_owned())]))
+}
+
+fn has_node(experiment: &Experiment, name: &str) -> bool {
+    node_index(experiment.simulation.as_ref(), name).is_some()
+}
+
+/// Warns about each client that has scripted operations, but is not part of the run.
+pub(super) fn missing_clients(experiment: &Experiment) -> Vec<String> {
+    let mut warnings: Map<&str, String> = Map::default();
+    for timeline in timelines(&experiment.scenario) {
+        for (index, Operation { client, .. }) in timeline.operations.iter().enumerate() {
+            if !has_node(experiment, client) {
+                let path = format!("{}operations[{index}]", timeline.prefix);
+                let args = [("path", path), ("client", client.clone())];
+                warnings.get_or_insert_with(client, || translate("warning-no-client", &args));
+            }
+        }
+    }
+    warnings.values().cloned().collect()
+}
+
+/// Warns about the first write that its client gave up on, although `workload.retries` allows another attempt.
+pub(super) fn unretried_write(experiment: &Experiment) -> Option<String> {
+    let workload = &experiment.scenario.workload;
+    if workload.retries == 0 {
+        return None;
+    }
+    let metrics = experiment.metrics();
+    let write = metrics.first_unretried_write?;
+    // A client starts with some retries in its budget, so the budget cannot be the reason before the first retry.
+    if workload.retry_budget > 0.0 && metrics.operations().retries > 0 {
+        return None;
+    }
+    let args = [("client", experiment.node_name(write.client)), ("at", format_time(write.time))];
+    Some(translate("warning-write-not-retried", &args))
 }
 
 /// Warns about each chaos entry that would draw more random faults than the limit.

@@ -32,8 +32,7 @@ impl Diagnostics<'_> {
         warnings.extend(semantics_warning(self.experiment));
         warnings.extend(late_entry_warnings(&self.experiment.scenario));
         warnings.extend(action_warnings(self.experiment));
-        warnings.extend(grader(self.experiment).ignored_entries(self.experiment));
-        warnings.extend(self.ignored_settings());
+        warnings.extend(self.ignored_input());
         if has_twins(self.experiment) {
             warnings.extend(on_demand!(part::TWINS, early_twin_fault_warnings(&self.experiment.scenario)));
         }
@@ -49,6 +48,11 @@ impl Diagnostics<'_> {
         warnings
     }
 
+    /// The warnings about fields, entries and settings that the run ignores.
+    pub(crate) fn ignored_input(&self) -> Vec<String> {
+        [grader(self.experiment).ignored_entries(self.experiment), self.ignored_settings()].concat()
+    }
+
     /// The warnings that only the run so far can reveal, such as pods that use more CPU than their node has.
     pub fn run_warnings(&self) -> Vec<String> {
         [grader(self.experiment).run_warnings(self.experiment), ignored::refused_entries(self.experiment)]
@@ -60,11 +64,12 @@ impl Diagnostics<'_> {
         grader(self.experiment).setting_warnings(self.experiment)
     }
 
-    /// One sentence for each setting, chaos entry, or step or connected part of a design that does not take full effect.
+    /// One sentence for each setting, chaos entry, operation, or step or connected part of a design that does not take full effect.
     /// Unlike [`Self::setting_warnings`], these cannot explain a violation.
     pub fn ignored_settings(&self) -> Vec<String> {
         let mut warnings = grader(self.experiment).ignored_settings(self.experiment);
         warnings.extend(ignored::random_faults(&self.experiment.scenario));
+        warnings.extend(ignored::missing_clients(self.experiment));
         warnings.extend(ignored::replaced_value(&self.experiment.scenario));
         warnings
     }
@@ -96,15 +101,15 @@ fn semantics_warning(experiment: &Experiment) -> Option<String> {
 }
 
 /// The faults, actions and operations of the main timeline or of a branch.
-struct Timeline<'a> {
+pub(super) struct Timeline<'a> {
     /// The prefix of their paths in the document.
-    prefix: String,
+    pub prefix: String,
     faults: &'a [Fault],
     actions: &'a [Action],
-    operations: &'a [Operation],
+    pub operations: &'a [Operation],
 }
 
-fn timelines(scenario: &Scenario) -> impl Iterator<Item = Timeline<'_>> {
+pub(super) fn timelines(scenario: &Scenario) -> impl Iterator<Item = Timeline<'_>> {
     let Scenario { faults, actions, operations, .. } = scenario;
     let branches = scenario.branches.iter().enumerate().map(|(index, branch)| Timeline {
         prefix: format!("branches[{index}]."),

@@ -7,13 +7,16 @@ use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::workload::{Arrivals, Workload};
 use netsplit_protocols::registry::{self, Algorithm, Setup};
 use netsplit_scenario::document::MessageLatencies;
-use netsplit_scenario::{Distribution, Mode, Problem, ProblemMessage, Problems, Scenario, System, Transport};
+use netsplit_scenario::{
+    Distribution, Mode, Params, Problem, ProblemMessage, Problems, Scenario, System, Transport,
+};
 use netsplit_sim::declare::{MessageKind, Settings};
 use netsplit_sim::network::{self, LatencyOverride, Network, Profile};
 use netsplit_sim::small::Map;
 use netsplit_sim::{NodeId, Simulation};
 
 use crate::catalog::defaults::default_transport;
+use crate::catalog::overrides;
 use crate::catalog::params::{resolve_settings, to_sim_distribution};
 use crate::run::{kubernetes, twins};
 
@@ -40,11 +43,11 @@ pub(crate) fn find_algorithm(scenario: &Scenario) -> Result<&'static Algorithm, 
 pub(crate) fn system_setup(scenario: &Scenario, algorithm: &'static Algorithm) -> Setup {
     let system = &scenario.system;
     let settings = resolve_settings(algorithm.params, &[&system.params]);
-    let overrides = system
-        .overrides
-        .iter()
-        .map(|(node, params)| (node.clone(), resolve_settings(algorithm.params, &[&system.params, params])))
-        .collect();
+    let own_settings = |(node, params): (&String, &Params)| {
+        let params = overrides::applicable(algorithm, node, params);
+        (node.clone(), resolve_settings(algorithm.params, &[&system.params, &params]))
+    };
+    let overrides = system.overrides.iter().map(own_settings).collect();
     let (_, _, default_nodes) = algorithm.nodes;
     let zones = scenario.topology.zones.iter().enumerate();
     Setup {

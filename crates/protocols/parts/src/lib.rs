@@ -255,6 +255,7 @@ pub mod maglev;
 pub mod merkle;
 pub mod names;
 pub mod narration;
+pub mod node_params;
 pub mod node_roles;
 pub mod operations;
 pub mod paxos;

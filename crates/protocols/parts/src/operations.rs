@@ -181,6 +181,19 @@ impl Object {
     pub fn offers(&self, function: Function) -> bool {
         !self.is_background && self.functions.iter().any(|(listed, _)| *listed == function)
     }
+
+    /// Returns the functions that the workload generates, each with its weight. A background object has none, because it is
+    /// for the system's own nodes.
+    pub fn generated_functions(&self) -> impl Iterator<Item = (Function, u32)> {
+        let functions: &[_] = if self.is_background { &[] } else { self.functions };
+        functions.iter().copied().filter(|(_, weight)| *weight > 0)
+    }
+
+    /// Returns whether a function belongs to the workload's share of reads. A dequeue does, because it is how clients observe
+    /// a queue.
+    pub fn counts_as_read(function: Function) -> bool {
+        !function.may_write() || function == Function::Dequeue
+    }
 }
 
 /// Returns the first of `objects` that lists `function`.

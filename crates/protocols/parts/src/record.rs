@@ -6,6 +6,8 @@
 //! A *document* is a scenario's JSON, a [`Pattern`] is a family of algorithms, and a *watch* is a system's
 //! invariant checker.
 
+use std::sync::Arc;
+
 use netsplit_sim::Simulation;
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::{
@@ -19,6 +21,7 @@ use netsplit_sim::view::Text;
 use crate::aliases::Alias;
 use crate::capabilities::{Capabilities, Vocabulary};
 use crate::fault_model::FaultModel;
+use crate::node_params::NodeParams;
 use crate::node_roles::{CLIENT, SERVER};
 use crate::operations::Object;
 use crate::workload::Workload;
@@ -114,8 +117,8 @@ pub struct Algorithm {
     pub warnings: fn(&Setup) -> Vec<Text>,
     /// Returns the counts that the number of nodes or another setting limits. A higher value gets a warning.
     pub caps: fn(&Setup) -> Vec<Cap>,
-    /// The only parameters that a single node can override, or `None` if nodes read all that concern them.
-    pub node_params: Option<&'static [&'static str]>,
+    /// The parameters that a document can set for a single node. Any other override is dropped with a warning.
+    pub node_params: &'static [NodeParams],
     /// Builds a simulation from a setup that has been validated against this record.
     pub build: fn(&Setup) -> Box<dyn Simulation>,
 }
@@ -222,7 +225,7 @@ impl Algorithm {
         invariants: &[],
         warnings: |_| Vec::new(),
         caps: |_| Vec::new(),
-        node_params: None,
+        node_params: &[],
         build: |_| unreachable!("every record must set `build`"),
     };
 
@@ -379,7 +382,8 @@ pub struct Setup {
     pub spares: u32,
     /// The parameter values.
     pub settings: Settings,
-    /// Settings for individual nodes, by node name. Each contains all parameters.
+    /// Settings for individual nodes, by node name. Each contains all parameters, and differs from `settings` only
+    /// in the node's [`Algorithm::node_params`].
     pub overrides: Vec<(String, Settings)>,
     /// The latency, loss and transport of each link.
     pub network: Network,
@@ -392,7 +396,16 @@ pub struct Setup {
 impl Setup {
     /// Returns the named node's override, or the common settings if it has none.
     pub fn settings_of(&self, name: &str) -> &Settings {
-        self.overrides.iter().find(|(node, _)| node == name).map_or(&self.settings, |(_, settings)| settings)
+        self.override_of(name).unwrap_or(&self.settings)
+    }
+
+    /// Returns the named node's configuration: `shared`, or what `own` makes of the node's override if it has one.
+    pub fn config_of<T>(&self, name: &str, shared: &Arc<T>, own: impl FnOnce(&Settings) -> T) -> Arc<T> {
+        self.override_of(name).map_or_else(|| Arc::clone(shared), |settings| Arc::new(own(settings)))
+    }
+
+    fn override_of(&self, name: &str) -> Option<&Settings> {
+        self.overrides.iter().find(|(node, _)| node == name).map(|(_, settings)| settings)
     }
 
     /// Returns metadata for a node with its assigned zone and the default CPU and disk. `role` is an index

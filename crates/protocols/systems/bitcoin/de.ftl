@@ -159,7 +159,6 @@ bitcoin-warning-gamma = gamma gilt nur für Selfish Mining.
 bitcoin-warning-honest-peers = honest_peers gilt nur für einen Eclipse-Angriff.
 bitcoin-warning-give-up = give_up gilt nur für einen Double Spend oder Eclipse-Angriff.
 bitcoin-warning-delay = Die Ausbreitungsverzögerung ist mindestens so lang wie das Blockintervall, also gibt es auf den meisten Höhen einen Fork.
-bitcoin-warning-override = Nur die hash_rate eines Miners lässt sich pro Knoten setzen. Die anderen Overrides werden ignoriert.
 invariant-payment-final = Endgültigkeit von Zahlungen
 invariant-spent-once = eine Ausgabe pro Münze
 invariant-most-work = Regel der meisten Arbeit

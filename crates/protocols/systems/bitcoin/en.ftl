@@ -158,7 +158,6 @@ bitcoin-warning-gamma = gamma applies only to selfish mining.
 bitcoin-warning-honest-peers = honest_peers applies only to an eclipse.
 bitcoin-warning-give-up = give_up applies only to a double spend or an eclipse.
 bitcoin-warning-delay = The propagation delay is at least as long as the block interval, so most heights will have a fork.
-bitcoin-warning-override = Only a miner's hash_rate can be set per node. The other overrides are ignored.
 invariant-payment-final = finality of payments
 invariant-spent-once = one spend per coin
 invariant-most-work = most-work rule

@@ -159,7 +159,6 @@ bitcoin-warning-gamma = gamma solo se aplica a la minería egoísta.
 bitcoin-warning-honest-peers = honest_peers solo se aplica a un eclipse.
 bitcoin-warning-give-up = give_up solo se aplica a un doble gasto o a un eclipse.
 bitcoin-warning-delay = El retardo de propagación es al menos tan largo como el intervalo de bloque, así que la mayoría de las alturas tendrá una bifurcación.
-bitcoin-warning-override = Solo el hash_rate de un minero se puede fijar por nodo. Los demás valores por nodo se ignoran.
 invariant-payment-final = firmeza de los pagos
 invariant-spent-once = un gasto por moneda
 invariant-most-work = regla del mayor trabajo

@@ -277,6 +277,7 @@ scene-cassandra-nothing = keine Zeile
 scene-cassandra-was-deleted = gelöscht, aber hier noch gespeichert
 scene-cassandra-timestamp = Zeitstempel { $time }
 scene-cassandra-placement = Replikate von sechs Zeilen
+scene-cassandra-uneven-layout = { $strategy }, { $fewest } bis { $most } Tokens pro Knoten
 scene-cassandra-layout =
     { $count ->
         [one] { $strategy }, 1 Token pro Knoten

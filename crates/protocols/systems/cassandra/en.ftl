@@ -261,6 +261,7 @@ scene-cassandra-nothing = no row
 scene-cassandra-was-deleted = deleted, but still stored here
 scene-cassandra-timestamp = timestamp { $time }
 scene-cassandra-placement = Replicas of six rows
+scene-cassandra-uneven-layout = { $strategy }, { $fewest } to { $most } tokens per node
 scene-cassandra-layout =
     { $count ->
         [one] { $strategy }, 1 token per node

@@ -277,6 +277,7 @@ scene-cassandra-nothing = sin fila
 scene-cassandra-was-deleted = borrada, pero sigue aquí
 scene-cassandra-timestamp = timestamp { $time }
 scene-cassandra-placement = Réplicas de seis filas
+scene-cassandra-uneven-layout = { $strategy }, de { $fewest } a { $most } tokens por nodo
 scene-cassandra-layout =
     { $count ->
         [one] { $strategy }, 1 token por nodo

@@ -28,7 +28,6 @@ pbft-promise-live = Auch wenn der Primary fehlerhaft ist, dauert kein Totalausfa
 members-pbft = PBFT hat eine feste Menge von Replikaten, die gegenseitig ihre Schlüssel kennen.
 pbft-warning-quorum = Ein Quorum muss mindestens die Mehrheit der Replikate umfassen und höchstens alle. Dieser Lauf verwendet deshalb { $size } statt { $wanted }.
 pbft-warning-resend = Clients geben nach { $timeout } auf, wenden sich aber erst nach { $interval } an die Backups. Ein fehlerhafter Primary wird deshalb vielleicht nie ersetzt.
-pbft-warning-override = Alle Replikate müssen dieselbe Quorumgröße und dasselbe Checkpoint-Intervall verwenden. Die Werte für { $node } werden deshalb ignoriert.
 
 invariant-execution-order = Einigkeit über die Reihenfolge der Anfragen
 invariant-unique-prepare = eine vorbereitete Anfrage pro View und Sequenznummer

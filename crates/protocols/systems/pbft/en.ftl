@@ -28,7 +28,6 @@ pbft-promise-live = Even if the primary is faulty, no total outage lasts more th
 members-pbft = PBFT has a fixed set of replicas, which know each other's keys.
 pbft-warning-quorum = A quorum must be at least a majority of the replicas and at most all of them, so this run uses { $size } instead of { $wanted }.
 pbft-warning-resend = Clients time out after { $timeout }, but contact the backups only after { $interval }, so a faulty primary may never be replaced.
-pbft-warning-override = All replicas must use the same quorum size and checkpoint interval, so the values for { $node } are ignored.
 
 invariant-execution-order = agreement on the order of requests
 invariant-unique-prepare = one prepared request per view and sequence number

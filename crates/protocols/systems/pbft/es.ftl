@@ -28,7 +28,6 @@ pbft-promise-live = Aunque el primario sea defectuoso, ninguna interrupción tot
 members-pbft = PBFT tiene un conjunto fijo de réplicas, y cada una conoce las claves de las demás.
 pbft-warning-quorum = Un quórum debe ser como mínimo la mayoría de las réplicas y como máximo todas, así que esta ejecución usa { $size } en vez de { $wanted }.
 pbft-warning-resend = Los clientes desisten tras { $timeout }, pero solo contactan con los respaldos tras { $interval }, así que quizá nunca se sustituya a un primario defectuoso.
-pbft-warning-override = Todas las réplicas deben usar el mismo quórum y el mismo intervalo de checkpoints, así que se ignoran los valores de { $node }.
 
 invariant-execution-order = acuerdo sobre el orden de las peticiones
 invariant-unique-prepare = una petición preparada por vista y número de secuencia

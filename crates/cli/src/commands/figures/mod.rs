@@ -81,6 +81,8 @@ pub(crate) fn run(args: &FiguresArgs) -> Result<(), Failure> {
             }
         };
         report(&false_claims);
+        let warnings = player.ignored_input().into_iter().map(|warning| format!("{}: {warning}", place(0)));
+        output::print_warnings(&warnings.map(|warning| output::printable(&warning)).collect::<Vec<_>>());
         unmet += usize::from(!false_claims.is_empty());
         let result = match &folder {
             Some(folder) => draw(&mut player, folder, &figure.name, args.page.as_deref())?,

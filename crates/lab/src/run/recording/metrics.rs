@@ -167,6 +167,8 @@ pub(crate) struct OperationMetrics {
     causes: [u64; 6],
     /// The start and end (ns) of the first of those operations.
     pub first_failures: [Option<(u64, u64)>; 6],
+    /// The first write whose only attempt ended with an unknown outcome, while its client kept running.
+    pub first_unretried_write: Option<EndedRequest>,
     /// Unlike the totals, these include the warm-up.
     pub early_failures: EarlyFailures,
     /// The recorder updates this, because it knows which operations are writes.
@@ -187,6 +189,7 @@ impl OperationMetrics {
             retries: 0,
             causes: [0; 6],
             first_failures: [None; 6],
+            first_unretried_write: None,
             early_failures: EarlyFailures::default(),
             write_outages: WriteOutages::new(warm_up),
             latencies: Latencies::new(TOTAL_DIGITS),

@@ -145,6 +145,9 @@ impl MutableState {
             log(request);
             if request.is_write {
                 self.metrics.write_outages.end(op.invoked, completion.time, completion.outcome);
+                if completion.is_unknown_without_retry() {
+                    self.metrics.first_unretried_write.get_or_insert(request);
+                }
             }
         }
         Some(op)

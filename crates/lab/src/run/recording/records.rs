@@ -38,6 +38,13 @@ pub(crate) struct Completion {
     pub attempts: u32,
 }
 
+impl Completion {
+    /// Whether a running client gave up after one attempt, which may have taken effect.
+    pub(super) fn is_unknown_without_retry(&self) -> bool {
+        self.attempts == 1 && matches!(self.outcome, Outcome::Unknown(cause) if cause != Cause::ClientCrash)
+    }
+}
+
 /// An entry of the event log, before it is formatted and translated.
 #[derive(Clone, Debug)]
 pub(crate) struct LogRecord {

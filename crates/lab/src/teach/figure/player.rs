@@ -19,10 +19,12 @@ use crate::catalog::declarations::catalog;
 use crate::catalog::defaults::step_interval;
 use crate::i18n::text::translate;
 use crate::present::frame::NodeStatus;
-use crate::run::experiment::Experiment;
 use crate::run::experiment::bookmark::{OPENING_LEAD, first_scheduled_time, saved_cursor};
+use crate::run::experiment::{Experiment, Options};
 use crate::teach::story::reading_seconds;
 
+/// The search for ignored input stops after this many events.
+const MAX_CHECKED_EVENTS: u64 = 200_000;
 /// The most servers and clients. More do not fit into a figure.
 const MAX_NODES: usize = 60;
 /// A figure opens after this much simulated time (ns), or after that many steps of a slow system.
@@ -326,6 +328,15 @@ impl Player {
             .iter()
             .filter_map(|number| numbers::read(&self.run, number, "").ok())
             .collect()
+    }
+
+    /// Warnings about the parts of the figure's scenario that its run does not follow. This simulates the run again.
+    pub fn ignored_input(&self) -> Vec<String> {
+        let Ok(mut run) = Experiment::open_with(&self.run.scenario, Options::LIGHTWEIGHT) else {
+            return Vec::new();
+        };
+        run.advance(run.duration(), MAX_CHECKED_EVENTS);
+        [run.diagnostics().ignored_input(), run.diagnostics().run_warnings()].concat()
     }
 
     /// The block's `figure` section.

@@ -15,6 +15,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, nanos_from_f64};
 
 use super::config::{ClientConfig, Route};
 use super::driver::ClientCtx;
+use crate::operations::Object;
 
 const ARRIVAL: Purpose = Purpose::named("client.arrival");
 const SPIKE: Purpose = Purpose::named("client.spike");
@@ -161,14 +162,8 @@ impl ClientConfig {
     /// functions.
     #[inline(never)]
     fn sample_function(&self, is_read: bool, random: u64) -> Function {
-        let offered = || {
-            // Background objects are for the system's own nodes, not for clients.
-            let objects = self.objects.iter().filter(|object| !object.is_background);
-            objects.flat_map(|object| object.functions).copied().filter(|(_, weight)| *weight > 0)
-        };
-        // A dequeue counts as a read, because it is how clients observe a queue.
-        let counts_as_read = |function: Function| !function.may_write() || function == Function::Dequeue;
-        let matches_kind = |function: Function| counts_as_read(function) == is_read;
+        let offered = || self.objects.iter().flat_map(Object::generated_functions);
+        let matches_kind = |function: Function| Object::counts_as_read(function) == is_read;
         let kind_is_offered = offered().any(|(function, _)| matches_kind(function));
         let accepts_any_kind = !kind_is_offered;
         let candidates = || offered().filter(|(function, _)| accepts_any_kind || matches_kind(*function));

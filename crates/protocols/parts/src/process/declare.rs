@@ -13,7 +13,6 @@ pub const DEFAULTS: Algorithm = Algorithm {
     operations: &[],
     transport: Transport::Datagram,
     uses: |_| Uses { clients: false, keys: false, work: false, ..Uses::DATA },
-    node_params: Some(&[]),
     ..Algorithm::DEFAULTS
 };
 

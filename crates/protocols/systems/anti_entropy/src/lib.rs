@@ -31,6 +31,7 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::build_hosted;
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, REPLICATION, Setup, Start, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
@@ -70,6 +71,7 @@ pub static ANTI_ENTROPY: Algorithm = Algorithm {
         ],
     },
     promises,
+    node_params: &[NodeParams::all("server")],
     build: build_on_demand!(build),
     ..Algorithm::DEFAULTS
 };

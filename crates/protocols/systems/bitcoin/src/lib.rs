@@ -32,6 +32,7 @@ use std::rc::Rc;
 
 use netsplit_parts::build_on_demand;
 use netsplit_parts::fault_model::FaultModel;
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, Hues, Setup, Start, System, Uses};
 use netsplit_sim::declare::{Layout, NodeRole, Settings, Value};
 use netsplit_sim::time::SECOND;
@@ -89,6 +90,7 @@ static BITCOIN: Algorithm = Algorithm {
     promises: invariants::promises,
     invariants: invariants::INVARIANTS,
     warnings: params::warnings,
+    node_params: &[NodeParams::only("miner", "hash_rate")],
     build: build_on_demand!(build),
     ..Algorithm::DEFAULTS
 };

@@ -4,7 +4,7 @@ use netsplit_parts::aliases::{Alias, alias};
 use netsplit_parts::declare::{count, duration, real, switch};
 use netsplit_parts::record::Setup;
 use netsplit_parts::{choices, parameters};
-use netsplit_sim::declare::{Settings, Value};
+use netsplit_sim::declare::Value;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
@@ -113,11 +113,6 @@ pub(crate) fn warnings(setup: &Setup) -> Vec<Text> {
     let config = Config::of(&setup.settings);
     let attack = config.attack;
     let has_own_share = config.attacker_share.total_cmp(&DEFAULT_ATTACKER_SHARE).is_ne();
-    let has_other_override = |(node, settings): &(String, Settings)| {
-        let is_allowed = |id| id == "hash_rate" && node.starts_with(crate::ROLES[0].prefix);
-        let differs = |id| settings.get(id) != setup.settings.get(id);
-        Config::TABLE.iter().any(|param| differs(param.id) && !is_allowed(param.id))
-    };
     let warnings = [
         (miner_weights(setup, &config).iter().all(|weight| *weight <= 0.0), "bitcoin-warning-no-miners"),
         (attack == Attack::None && has_own_share, "bitcoin-warning-no-attack"),
@@ -126,7 +121,6 @@ pub(crate) fn warnings(setup: &Setup) -> Vec<Text> {
         (attack != Attack::Eclipse && config.honest_peers > 0, "bitcoin-warning-honest-peers"),
         (!attack.targets_shop() && config.give_up > 0, "bitcoin-warning-give-up"),
         (config.propagation_delay >= config.block_interval, "bitcoin-warning-delay"),
-        (setup.overrides.iter().any(has_other_override), "bitcoin-warning-override"),
     ];
     warnings.into_iter().filter(|(applies, _)| *applies).map(|(_, id)| Text::new(id)).collect()
 }

@@ -34,6 +34,7 @@ use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::elections::synchronous_promises;
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
@@ -70,6 +71,7 @@ pub static BULLY: Algorithm = Algorithm {
         Invariant::equivalent_to("one_coordinator", "all_follow"),
         Invariant::implied_by("one_coordinator", "bully_highest"),
     ],
+    node_params: &[NodeParams::all("server")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

@@ -47,6 +47,7 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration, switch};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::placement::{Placement, Strategy};
 use netsplit_parts::record::{Algorithm, Cap, Hues, Invariant, SHARDING, Setup, System};
@@ -67,7 +68,7 @@ static FAULT_MODEL: FaultModel =
 /// Client-sharded cache servers in front of a database.
 pub static CACHE_SERVERS: Algorithm = Algorithm {
     id: "cache_servers",
-    semantics: 2,
+    semantics: 3,
     pattern: SHARDING,
     nodes: (1, 20, 4),
     spares: 8,
@@ -86,7 +87,10 @@ pub static CACHE_SERVERS: Algorithm = Algorithm {
     promises,
     invariants: &[Invariant::equivalent_to("fresh", "no_old_value")],
     caps: |setup| vec![Cap::new("copies", setup.nodes)],
-    node_params: Some(&[]),
+    node_params: &[
+        NodeParams::only("cache", "service"),
+        NodeParams::only("database", "query connections sync"),
+    ],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
@@ -121,7 +125,7 @@ parameters! {
 }
 
 /// The static configuration that all nodes share.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct SharedConfig {
     pub config: Config,
     pub database: NodeId,
@@ -208,18 +212,22 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         caches,
         config,
     });
-    let meta = |name: String, role: u8| {
+    let machine = |name: String, role: u8| {
+        let own = setup.config_of(&name, &shared, |own| SharedConfig {
+            config: Config::of(own),
+            ..SharedConfig::clone(&shared)
+        });
         let mut meta = setup.meta(name, role);
-        (meta.workers, meta.sync_time) = (1, shared.config.sync.clone());
-        meta
+        (meta.workers, meta.sync_time) = (1, own.config.sync.clone());
+        (meta, own)
     };
-    let mut database = meta("d1".to_owned(), 1);
-    database.workers = shared.config.connections;
-    let mut nodes = vec![(database, Member::Database(Database::new(Arc::clone(&shared))))];
+    let (mut database, own) = machine("d1".to_owned(), 1);
+    database.workers = own.config.connections;
+    let mut nodes = vec![(database, Member::Database(Database::new(own)))];
     for (index, cache) in shared.caches.iter().enumerate() {
-        let mut meta = meta(format!("n{}", cache.0), 0);
+        let (mut meta, own) = machine(format!("n{}", cache.0), 0);
         meta.absent = index >= shared.initial_count;
-        nodes.push((meta, Member::Cache(Cache::new(Arc::clone(&shared), *cache))));
+        nodes.push((meta, Member::Cache(Cache::new(own, *cache))));
     }
     let mut clients = ClientConfig::new(setup.workload.clone(), shared.caches.clone(), Route::Library);
     (clients.gives_up_on_unknown_write, clients.sends_timeout) = (true, true);

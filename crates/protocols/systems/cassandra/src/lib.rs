@@ -72,6 +72,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
     Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, System, Uses,
@@ -103,7 +104,7 @@ static FAULT_MODEL: FaultModel = FaultModel {
 /// The declaration of Cassandra: its parameters, messages and promises.
 pub static CASSANDRA: Algorithm = Algorithm {
     id: "cassandra",
-    semantics: 4,
+    semantics: 5,
     pattern: SHARDING,
     other_patterns: &[REPLICATION, EVENTUAL_CONSISTENCY],
     nodes: netsplit_parts::ranges::CASSANDRA_NODES,
@@ -144,6 +145,7 @@ pub static CASSANDRA: Algorithm = Algorithm {
         Invariant::implied_by("linearizable", "transactions_rise"),
     ],
     warnings,
+    node_params: &[NodeParams::all_but("server", "timestamps replication strategy zones")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
@@ -190,15 +192,16 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let name = |node: u32| format!("n{}", node + 1);
     let node_ids = 0..setup.nodes + setup.spares;
     let zones = node_ids.clone().map(|node| setup.meta(name(node), 0).zone).collect();
-    let plan = Arc::new(Plan::new(Config::of(&setup.settings), setup.nodes, zones, setup.seed));
+    let config = Arc::new(Config::of(&setup.settings));
+    let configs: Vec<_> =
+        node_ids.clone().map(|node| setup.config_of(&name(node), &config, Config::of)).collect();
+    let plan = Arc::new(Plan::new(Config::clone(&config), &configs, setup.nodes, zones, setup.seed));
     let normal = |node| (node, State { generation: 1, heartbeat: 0, status: Status::Normal, tokens: node });
     let ring = Arc::new(Ring::of(&plan, &(0..setup.nodes).map(normal).collect::<Vec<_>>()));
-    let nodes = node_ids.map(|node| {
-        let node_config = Config::of(setup.settings_of(&name(node)));
+    let nodes = node_ids.zip(configs).map(|(node, node_config)| {
         let mut meta = setup.meta(name(node), 0);
         (meta.workers, meta.sync_time, meta.absent) = (1, node_config.sync.clone(), node >= setup.nodes);
-        let mut server =
-            Server::new(Arc::clone(&plan), Arc::new(node_config), Arc::clone(&ring), NodeId(node));
+        let mut server = Server::new(Arc::clone(&plan), node_config, Arc::clone(&ring), NodeId(node));
         if !meta.absent {
             server.read_latencies =
                 speculation::ReadLatencies::of_earlier_reads(&server, &setup.network, setup.seed);

@@ -3,6 +3,8 @@
 //! A token is a position on the ring. Its node owns the range that ends there. A "pending" replica will hold a range
 //! once a join or a decommission completes, and already receives its writes.
 
+use std::sync::Arc;
+
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::{sort, sort_by_key};
@@ -34,19 +36,26 @@ pub(crate) struct Plan {
 }
 
 impl Plan {
-    /// Assigns tokens to nodes in the given zones. The first `members` nodes form the initial ring.
-    pub(crate) fn new(config: Config, members: u32, zones: Vec<u16>, seed: u64) -> Self {
-        let count = config.num_tokens as usize;
+    /// Assigns tokens to nodes with the given settings and zones. The first `members` nodes form the initial ring.
+    pub(crate) fn new(
+        config: Config,
+        node_configs: &[Arc<Config>],
+        members: u32,
+        zones: Vec<u16>,
+        seed: u64,
+    ) -> Self {
+        let has_single_tokens = node_configs.iter().take(members as usize).all(|node| node.num_tokens == 1);
         let mut points: Vec<(u64, u32)> = Vec::new();
-        for node in 0..zones.len() as u32 {
+        for (node, node_config) in (0u32..).zip(node_configs) {
+            let count = node_config.num_tokens as usize;
             let random = |index: usize| {
                 let key = draw::join(draw::mix(seed), TOKEN.0);
                 (draw::keyed(key, u64::from(node) << 16 | index as u64), node)
             };
-            if count == 1 && node < members {
+            if has_single_tokens && node < members {
                 // With one token per node, operators space the tokens evenly by hand.
                 points.push(((u128::from(node + 1) << 64).div_ceil(u128::from(members)) as u64, node));
-            } else if config.allocate_tokens && points.len() >= count {
+            } else if node_config.allocate_tokens && points.len() >= count {
                 allocate(&mut points, node, count);
             } else {
                 points.extend((0..count).map(random));
@@ -94,8 +103,9 @@ impl Plan {
     }
 }
 
-/// Allocates a node's tokens by splitting the largest ranges of the nodes that own the most, to even out
-/// ownership. This is Cassandra's allocation algorithm, except that it ignores replication.
+/// Allocates a node's tokens by splitting the largest ranges of the nodes that own the most per token, so that each
+/// node's share of the ring follows its number of tokens. This is Cassandra's
+/// `ReplicationAwareTokenAllocator`, except that it ignores replication.
 fn allocate(points: &mut Vec<(u64, u32)>, node: u32, count: usize) {
     let mut owned: Vec<u128> = vec![0; node as usize + 1];
     sort_by_key(points, |(position, _)| *position);
@@ -106,13 +116,16 @@ fn allocate(points: &mut Vec<(u64, u32)>, node: u32, count: usize) {
             size => u128::from(size),
         }
     };
+    let mut token_counts: Vec<u128> = vec![0; node as usize];
     for index in 0..points.len() {
         owned[points[index].1 as usize] += size(points, index);
+        token_counts[points[index].1 as usize] += 1;
     }
-    let share = (1u128 << 64) / u128::from(node + 1);
+    let share = ((count as u128) << 64) / (points.len() + count) as u128;
     for remaining_tokens in (1..=count as u128).rev() {
-        let others = owned[..node as usize].iter().enumerate().max_by_key(|(_, owned)| **owned);
-        let Some((largest_owner, _)) = others else { return };
+        let others = (0..node as usize)
+            .max_by(|a, b| (owned[*a] * token_counts[*b]).cmp(&(owned[*b] * token_counts[*a])));
+        let Some(largest_owner) = others else { return };
         let largest = (0..points.len()).filter(|index| points[*index].1 as usize == largest_owner);
         let Some(index) = largest.max_by_key(|index| size(points, *index)) else { return };
         let range_size = size(points, index);

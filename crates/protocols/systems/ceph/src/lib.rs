@@ -74,6 +74,7 @@ use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::names;
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::record::{Algorithm, Cap, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup, System};
 use netsplit_parts::roles;
@@ -102,7 +103,7 @@ static FAULT_MODEL: FaultModel = FaultModel {
 
 static CEPH: Algorithm = Algorithm {
     id: "ceph",
-    semantics: 4,
+    semantics: 5,
     pattern: SHARDING,
     other_patterns: &[REPLICATION],
     nodes: (3, 30, 12),
@@ -130,7 +131,10 @@ static CEPH: Algorithm = Algorithm {
     ],
     warnings,
     caps,
-    node_params: Some(&["weight"]),
+    node_params: &[
+        NodeParams::only("osd", "weight capacity backfills recovery copy service sync"),
+        NodeParams::only("monitor", "sync"),
+    ],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
@@ -143,7 +147,7 @@ fn pg_name(group: u32) -> String {
 }
 
 /// The settings and cluster layout, shared by all nodes.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Plan {
     pub config: Config,
     pub osds: u32,
@@ -192,12 +196,12 @@ impl Plan {
         let (config, osds) = (Config::of(&setup.settings), setup.nodes);
 
         let (hosts, racks) = hosts_and_racks(setup, &config);
-        let weight = |osd: u32| Config::of(setup.settings_of(&format!("n{}", osd + 1))).weight;
-        let weights: Vec<f64> = (0..osds).map(weight).collect();
+        let config_of = |osd: u32| Config::of(setup.settings_of(&format!("n{}", osd + 1)));
+        let configs: Vec<Config> = (0..osds).map(config_of).collect();
         let fixed = |weight: f64| (weight * f64::from(crush::ONE)) as u32;
         let disks: Vec<(u32, u32, u32)> =
-            (0..osds as usize).map(|osd| (hosts[osd], racks[osd], fixed(weights[osd]))).collect();
-        let room = weights.iter().map(|weight| (weight * f64::from(config.capacity)) as u64).collect();
+            (0..osds as usize).map(|osd| (hosts[osd], racks[osd], fixed(configs[osd].weight))).collect();
+        let room = configs.iter().map(|osd| (osd.weight * f64::from(osd.capacity)) as u64).collect();
         let initial_keys = vec![Vec::new(); config.pgs as usize];
         let mut plan = Self {
             osds,
@@ -295,15 +299,20 @@ fn caps(setup: &Setup) -> Vec<Cap> {
 /// Builds the cluster with its concrete type, so that tests can inspect the nodes.
 fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let plan = Arc::new(Plan::new(setup));
+    let machine = |name: String, role: u8| {
+        let plan =
+            setup.config_of(&name, &plan, |own| Plan { config: Config::of(own), ..Plan::clone(&plan) });
+        let mut meta = setup.meta(name, role);
+        (meta.workers, meta.sync_time) = (1, plan.config.sync.clone());
+        (meta, plan)
+    };
     let mut nodes = Vec::new();
     for osd in 0..plan.osds {
-        let mut meta = setup.meta(format!("n{}", osd + 1), 0);
-        (meta.workers, meta.sync_time) = (1, plan.config.sync.clone());
-        nodes.push((meta, Member::Osd(Box::new(Osd::new(Arc::clone(&plan), osd)))));
+        let (meta, plan) = machine(format!("n{}", osd + 1), 0);
+        nodes.push((meta, Member::Osd(Box::new(Osd::new(plan, osd)))));
     }
-    let mut meta = setup.meta("mon1".to_owned(), 1);
-    (meta.workers, meta.sync_time) = (1, plan.config.sync.clone());
-    nodes.push((meta, Member::Monitor(Box::new(Monitor::new(Arc::clone(&plan))))));
+    let (meta, monitor_plan) = machine("mon1".to_owned(), 1);
+    nodes.push((meta, Member::Monitor(Box::new(Monitor::new(monitor_plan)))));
     let targets = (0..plan.osds).map(NodeId).collect();
     let mut clients =
         ClientConfig::new(setup.workload.clone(), targets, Route::Library).with_objects(CEPH.operations);

@@ -49,6 +49,7 @@ use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::record::{Algorithm, Invariant, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
@@ -89,6 +90,7 @@ pub static CHAIN: Algorithm = Algorithm {
         Invariant::implied_by("durable", "chain_history"),
         Invariant::implied_by("durable", "chain_kept"),
     ],
+    node_params: &[NodeParams::all("server"), NodeParams::only("master", "heartbeat patience sync")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     start: Start { rate: 0.0, params: &[("figure/system/nodes", Value::Int(3))] },
     ..Algorithm::DEFAULTS

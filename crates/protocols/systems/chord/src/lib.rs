@@ -66,7 +66,6 @@ static CHORD: Algorithm = Algorithm {
     promises: watch::promises,
     invariants: watch::INVARIANTS,
     warnings,
-    node_params: Some(&[]),
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

@@ -46,6 +46,7 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration, switch};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use ownership::Rings;
@@ -101,6 +102,7 @@ pub static CONSISTENT_HASHING: Algorithm = Algorithm {
         ]
     },
     invariants: &[Invariant::implied_by("linearizable", "one_owner")],
+    node_params: &[NodeParams::all_but("server", "virtual_nodes stock client_failover")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
@@ -136,13 +138,11 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Shard>> {
     let name = |node: u32| format!("n{}", node + 1);
     let rings = Arc::new(Rings::new(setup.nodes, shared.virtual_nodes as u32, shared.stock));
     let servers = (0..setup.nodes + setup.spares.min(1)).map(|me| {
-        let overrides = Config::of(setup.settings_of(&name(me)));
+        let config = Config::of(setup.settings_of(&name(me)));
         let mut meta = setup.meta(name(me), 0);
         meta.workers = 1;
         meta.absent = me >= setup.nodes;
-        meta.sync_time = overrides.sync.clone();
-        // All servers must agree on the ring and the preloaded keys.
-        let config = Config { virtual_nodes: shared.virtual_nodes, stock: shared.stock, ..overrides };
+        meta.sync_time = config.sync.clone();
         (meta, Shard::new(Arc::clone(&rings), me, config))
     });
     let targets = (0..setup.nodes).map(NodeId).collect();

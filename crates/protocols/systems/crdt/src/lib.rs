@@ -60,6 +60,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::{Model, Object, ReplicatedType};
 use netsplit_parts::record::{
     Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, Setup, Start, System, Uses,
@@ -106,6 +107,7 @@ const REPLICAS: Algorithm = Algorithm {
     uses: |_| Uses::DATA,
     promises,
     invariants: &[STRONG_CONVERGENCE, AS_SPECIFIED, LINEARIZABLE],
+    node_params: &[NodeParams::all("server")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

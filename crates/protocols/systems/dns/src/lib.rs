@@ -19,6 +19,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::{concat_kinds, count, duration, switch};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::hosted_cluster;
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, OPERATIONS, Setup, System, Uses};
@@ -70,6 +71,7 @@ static DNS: Algorithm = Algorithm {
     uses: |_| Uses { keys: false, work: false, ..Uses::DATA },
     promises,
     invariants: &[Invariant::equivalent_to(ACTIVE_PLAN_EXISTS, ACTIVE_PLAN_EXISTS)],
+    node_params: &[NodeParams::only("enactor", "apply_time cleanup_delay keep")],
     build: build_on_demand!(build),
     ..Algorithm::DEFAULTS
 };

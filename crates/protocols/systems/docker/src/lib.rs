@@ -24,6 +24,7 @@ use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::hosted_cluster;
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Hues, OPERATIONS, Setup, Start, System, Uses};
@@ -65,6 +66,7 @@ static DOCKER: Algorithm = Algorithm {
     promises: invariants::promises,
     invariants: invariants::INVARIANTS,
     warnings: params::warnings,
+    node_params: &[NodeParams::all("host")],
     build: build_on_demand!(build),
     ..Algorithm::DEFAULTS
 };

@@ -58,6 +58,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Hosted, library_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
     Algorithm, Cap, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, System, Uses,
@@ -118,6 +119,10 @@ static DYNAMO: Algorithm = Algorithm {
         let copies = Config::of(&setup.settings).copies.min(setup.nodes);
         vec![Cap::new("copies", setup.nodes), Cap::new("read", copies), Cap::new("write", copies)]
     },
+    node_params: &[NodeParams::all_but(
+        "server",
+        "partitions versioning clock_limit deletions coordination affinity",
+    )],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

@@ -68,6 +68,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
@@ -100,7 +101,7 @@ static FAULT_MODEL: FaultModel = FaultModel {
 
 pub static DYNAMODB: Algorithm = Algorithm {
     id: "dynamodb",
-    semantics: 5,
+    semantics: 6,
     pattern: EVENTUAL_CONSISTENCY,
     other_patterns: &[REPLICATION, SHARDING],
     nodes: netsplit_parts::ranges::DYNAMODB_NODES,
@@ -136,7 +137,13 @@ pub static DYNAMODB: Algorithm = Algorithm {
         Invariant::equivalent_to("concurrent_kept", "no_write_dropped"),
     ],
     warnings: params::warnings,
-    node_params: Some(&["reads"]),
+    node_params: &[
+        NodeParams::only("storage", "service sync"),
+        NodeParams::only("log_node", "service sync"),
+        NodeParams::only("router", "service"),
+        NodeParams::only("region", "service"),
+        NodeParams::only("client", "reads"),
+    ],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
@@ -151,15 +158,14 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     for index in 0..layout.nodes() {
         let (role, role_index) = layout.role(NodeId(index));
         let name = format!("{}{}", DYNAMODB.roles[usize::from(role)].prefix, role_index + 1);
+        let layout = setup.config_of(&name, &layout, |own| layout.with_config(Config::of(own)));
         let mut meta = setup.meta(name, role);
         (meta.workers, meta.sync_time) = (1, layout.config.sync.clone());
         let node_id = NodeId(index);
         let node = match role {
-            params::STORAGE_ROLE | params::LOG_ROLE => {
-                Member::Server(Box::new(Server::new(Arc::clone(&layout), node_id)))
-            }
-            params::ROUTER_ROLE => Member::Router(Router::new(Arc::clone(&layout), node_id)),
-            _ => Member::Directory(Directory::new(Arc::clone(&layout))),
+            params::STORAGE_ROLE | params::LOG_ROLE => Member::Server(Box::new(Server::new(layout, node_id))),
+            params::ROUTER_ROLE => Member::Router(Router::new(layout, node_id)),
+            _ => Member::Directory(Directory::new(layout)),
         };
         nodes.push((meta, node));
     }

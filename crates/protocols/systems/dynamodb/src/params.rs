@@ -106,7 +106,7 @@ pub(crate) struct Region {
 }
 
 /// The cluster layout, shared by all nodes.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Layout {
     pub config: Config,
     pub regions: Vec<Region>,
@@ -116,6 +116,11 @@ pub(crate) struct Layout {
 }
 
 impl Layout {
+    /// Returns the same layout for a node that has its own settings.
+    pub(crate) fn with_config(&self, config: Config) -> Self {
+        Self { config, ..self.clone() }
+    }
+
     pub(super) fn new(setup: &Setup) -> Self {
         let config = Config::of(&setup.settings);
         let counts = [setup.nodes, config.log_nodes, config.routers, config.regions];

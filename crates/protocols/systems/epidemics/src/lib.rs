@@ -44,6 +44,7 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration, real, switch};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
     Algorithm, EVENTUAL_CONSISTENCY, Invariant, Plot, REPLICATION, Setup, Start, System, Uses,
@@ -92,6 +93,7 @@ pub static EPIDEMICS: Algorithm = Algorithm {
     },
     promises,
     invariants: &[Invariant::equivalent_to("deletes", "deleted_stays")],
+    node_params: &[NodeParams::all_but("server", "distance")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
@@ -211,12 +213,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Site>> {
         || setup.overrides.iter().any(|(node, _)| Config::of(setup.settings_of(node)).connections > 0);
     let servers = nodes.iter().map(|me| {
         let name = format!("n{}", me.0 + 1);
-        let has_overrides = setup.overrides.iter().any(|(node, _)| *node == name);
-        let config = if has_overrides {
-            Arc::new(Config::of(setup.settings_of(&name)))
-        } else {
-            Arc::clone(&shared_config)
-        };
+        let config = setup.config_of(&name, &shared_config, Config::of);
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
         meta.sync_time = config.sync.clone();

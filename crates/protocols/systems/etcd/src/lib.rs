@@ -39,6 +39,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::{concat, concat_kinds};
 use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::raft::Members;
@@ -94,6 +95,7 @@ pub static ETCD: Algorithm = Algorithm {
         Invariant::equivalent_to("watch_gapless", "watch_gapless"),
     ],
     warnings: promises::warnings,
+    node_params: &[NodeParams::all_but("server", "watchers contenders ttl hold keepalive keepalive_timeout")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

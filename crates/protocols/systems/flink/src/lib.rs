@@ -40,6 +40,7 @@ use std::sync::Arc;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::connector::Topics;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::record::{Algorithm, DATA_PROCESSING, Hues, Setup, Start, System, Uses};
 use netsplit_sim::declare::{ActionKind, Layout, NodeRole, Value};
 use netsplit_sim::time::SECOND;
@@ -97,7 +98,11 @@ static FLINK: Algorithm = Algorithm {
     promises: invariants::promises,
     invariants: invariants::INVARIANTS,
     warnings: params::warnings,
-    node_params: Some(&["record_time"]),
+    node_params: &[
+        NodeParams::only("source", "record_time"),
+        NodeParams::only("counter", "record_time"),
+        NodeParams::only("sink", "record_time"),
+    ],
     build: build_on_demand!(build),
     ..Algorithm::DEFAULTS
 };

@@ -65,6 +65,7 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, switch};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::record::{Algorithm, Cap, Invariant, Leader, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
@@ -93,7 +94,7 @@ static FAULT_MODEL: FaultModel = FaultModel {
 
 pub static HDFS: Algorithm = Algorithm {
     id: "hdfs",
-    semantics: 5,
+    semantics: 6,
     nodes: (3, 30, 6),
     params: Config::TABLE,
     aliases: aliases::ALIASES,
@@ -129,7 +130,11 @@ pub static HDFS: Algorithm = Algorithm {
         Invariant::implied_by("durable", "last_replica"),
     ],
     caps: |setup| vec![Cap::new("replication", setup.nodes)],
-    node_params: Some(&[]),
+    node_params: &[
+        NodeParams::only("datanode", "service sync"),
+        NodeParams::only("namenode", "service sync"),
+        NodeParams::only("journalnode", "service sync"),
+    ],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
@@ -208,7 +213,7 @@ impl Config {
 }
 
 /// The settings and cluster layout, shared by all nodes.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Plan {
     pub config: Config,
     pub datanodes: Vec<NodeId>,
@@ -284,7 +289,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 /// Builds the cluster with its concrete type, so that tests can inspect the nodes.
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);
-    let (sync, counts) = (config.sync.clone(), [setup.nodes, config.namenodes, config.journalnodes]);
+    let counts = [setup.nodes, config.namenodes, config.journalnodes];
     let mut next = 0;
     let mut allocate_ids = |count: u32| -> Vec<NodeId> {
         next += count;
@@ -292,23 +297,27 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     };
     let (datanodes, namenodes, journals) =
         (allocate_ids(counts[0]), allocate_ids(counts[1]), allocate_ids(counts[2]));
-    let meta = |prefix: &str, index: usize, role: u8| {
-        let mut meta = setup.meta(format!("{prefix}{}", index + 1), role);
-        (meta.workers, meta.sync_time) = (1, sync.clone());
-        meta
-    };
-    let racks = (0..datanodes.len()).map(|position| meta("n", position, 0).zone).collect();
+    let racks = (1..=setup.nodes).map(|number| setup.meta(format!("n{number}"), 0).zone).collect();
     let plan = Arc::new(Plan { config, datanodes, racks, namenodes, journals });
+    let machine = |prefix: &str, index: usize, role: u8| {
+        let mut meta = setup.meta(format!("{prefix}{}", index + 1), role);
+        let plan =
+            setup.config_of(&meta.name, &plan, |own| Plan { config: Config::of(own), ..Plan::clone(&plan) });
+        (meta.workers, meta.sync_time) = (1, plan.config.sync.clone());
+        (meta, plan)
+    };
     let mut nodes = Vec::new();
     for position in 0..plan.datanodes.len() {
-        nodes.push((meta("n", position, 0), Member::DataNode(DataNode::new(Arc::clone(&plan)))));
+        let (meta, plan) = machine("n", position, 0);
+        nodes.push((meta, Member::DataNode(DataNode::new(plan))));
     }
     for position in 0..plan.namenodes.len() {
-        let namenode = NameNode::new(Arc::clone(&plan), position == 0);
-        nodes.push((meta("nn", position, 1), Member::NameNode(Box::new(namenode))));
+        let (meta, plan) = machine("nn", position, 1);
+        nodes.push((meta, Member::NameNode(Box::new(NameNode::new(plan, position == 0)))));
     }
     for position in 0..plan.journals.len() {
-        nodes.push((meta("jn", position, 2), Member::JournalNode(JournalNode::new(Arc::clone(&plan)))));
+        let (meta, plan) = machine("jn", position, 2);
+        nodes.push((meta, Member::JournalNode(JournalNode::new(plan))));
     }
     let mut clients = ClientConfig::new(setup.workload.clone(), plan.datanodes.clone(), Route::Library)
         .with_objects(HDFS.operations);

@@ -102,6 +102,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::keyhash::kafka_partition;
 use netsplit_parts::names;
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Leader, SHARDING, Setup, Start, System};
@@ -133,7 +134,7 @@ static FAULT_MODEL: FaultModel = FaultModel {
 /// Kafka's parameters, roles, messages and promises.
 pub static KAFKA: Algorithm = Algorithm {
     id: "kafka",
-    semantics: 8,
+    semantics: 9,
     other_patterns: &[SHARDING, LEADER_ELECTION],
     nodes: netsplit_parts::ranges::KAFKA_NODES,
     params: params::PARAMS,
@@ -164,6 +165,12 @@ pub static KAFKA: Algorithm = Algorithm {
     ],
     warnings: params::warnings,
     caps: params::caps,
+    node_params: &[
+        NodeParams::only("broker", "lag write_back service sync"),
+        NodeParams::only("controller", "service sync"),
+        NodeParams::only("consumer", "processing max_poll join"),
+        NodeParams::only("reader", "isolation"),
+    ],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     start: Start { rate: 0.0, params: &[("figure/system/params/partitions", Value::Int(1))] },
     ..Algorithm::DEFAULTS
@@ -176,7 +183,7 @@ const REQUEST_TIMEOUT: Nanos = 30 * SECOND;
 const PRECOMPUTED_KEYS: u64 = 65_536;
 
 /// The cluster's fixed layout and settings, shared by all nodes.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Plan {
     pub config: Config,
     /// The number of brokers, which have the lowest node ids.
@@ -413,15 +420,20 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         let timeouts = (0..=3).map(|other| (other, REQUEST_TIMEOUT)).collect();
         NodeMeta { workers: 1, sync_time: sync.clone(), keepalive_timeouts: timeouts, ..meta }
     };
-    let (sync, instant_sync) = (&plan.config.sync, &Distribution::Constant(0));
+    let plan_of = |name: &str| {
+        setup.config_of(name, &plan, |own| Plan { config: Config::of(own), ..Plan::clone(&plan) })
+    };
+    let instant_sync = &Distribution::Constant(0);
     let mut nodes = Vec::new();
     for index in 0..brokers {
-        let broker = Broker::new(Arc::clone(&plan), index);
-        nodes.push((meta("b", index, 0, sync), Member::Broker(Box::new(broker))));
+        let plan = plan_of(&format!("b{}", index + 1));
+        let meta = meta("b", index, 0, &plan.config.sync);
+        nodes.push((meta, Member::Broker(Box::new(Broker::new(plan, index)))));
     }
     for (index, node) in (0..).zip(&plan.controllers) {
-        let controller = Controller::new(Arc::clone(&plan), *node);
-        nodes.push((meta("q", index, 1, sync), Member::Controller(Box::new(controller))));
+        let plan = plan_of(&format!("q{}", index + 1));
+        let meta = meta("q", index, 1, &plan.config.sync);
+        nodes.push((meta, Member::Controller(Box::new(Controller::new(plan, *node)))));
     }
     for index in 0..plan.config.consumers {
         let node_config = Config::of(setup.settings_of(&format!("k{}", index + 1)));

@@ -47,6 +47,7 @@ use netsplit_parts::build_on_demand;
 use netsplit_parts::client::REQUESTS;
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, Leader, OPERATIONS, Start, System, Uses};
 use netsplit_sim::declare::Condition;
@@ -109,6 +110,11 @@ pub static KUBERNETES: Algorithm = Algorithm {
         checked("single_writer"),
     ],
     warnings: params::warnings,
+    node_params: &[NodeParams::only(
+        "worker",
+        "startup_time shutdown_time request_time database_writes proxy_delay lease_interval node_cpu \
+         node_memory broken",
+    )],
     build: build_on_demand!(|setup| Box::new(topology::build(setup))),
     ..Algorithm::DEFAULTS
 };

@@ -46,6 +46,7 @@ use netsplit_parts::declare::{concat_kinds, count, duration};
 use netsplit_parts::elections::LINEARIZABLE;
 use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::paxos;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Start, System, Uses};
@@ -82,7 +83,7 @@ static FAULT_MODEL: FaultModel = FaultModel {
 pub static LEASES: Algorithm = Algorithm {
     id: "leases",
     pattern: LEADER_ELECTION,
-    semantics: 3,
+    semantics: 4,
     nodes: (1, 9, 3),
     params: Config::TABLE,
     leader: netsplit_parts::record::Leader::Marked("worker"),
@@ -105,6 +106,11 @@ pub static LEASES: Algorithm = Algorithm {
         Invariant::equivalent_to("fenced", "lease_fenced"),
     ],
     warnings,
+    node_params: &[
+        NodeParams::only("worker", "poll join gap clock service"),
+        NodeParams::only("lock", "sync"),
+        NodeParams::only("store", "sync"),
+    ],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
@@ -219,21 +225,20 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Node>> {
     let mut nodes = Vec::new();
     for me in &workers {
         let name = format!("n{}", me.0 + 1);
-        // All workers share the same guard and lease duration.
-        let config = Config { guard: shared.guard, ttl: shared.ttl, ..Config::of(setup.settings_of(&name)) };
+        let config = Config::of(setup.settings_of(&name));
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
         nodes.push((meta, Node::Worker(Worker::new(Arc::new(config), Arc::clone(&locks), store))));
     }
     for (index, me) in locks.iter().enumerate() {
         let mut meta = setup.meta(format!("l{}", index + 1), 2);
-        meta.sync_time = shared.sync.clone();
+        meta.sync_time = Config::of(setup.settings_of(&meta.name)).sync;
         let peers = locks.iter().copied().filter(|peer| peer != me).collect();
         let replica = paxos::Replica::new(Arc::new(LOG), *me, peers);
         nodes.push((meta, Node::Lock(Box::new(Lock::new(replica, Arc::clone(&shared))))));
     }
     let mut meta = setup.meta("s1".to_owned(), 3);
-    meta.sync_time = shared.sync.clone();
+    meta.sync_time = Config::of(setup.settings_of(&meta.name)).sync;
     nodes.push((meta, Node::Store(Store::new(Arc::clone(&shared)))));
     let clients = ClientConfig::new(setup.workload.clone(), workers, Route::Leader);
     hosted_cluster(setup, nodes, clients, 1)

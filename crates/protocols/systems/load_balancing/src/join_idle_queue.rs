@@ -19,7 +19,7 @@ use netsplit_parts::record::Algorithm;
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "join_idle_queue",
     build: build_on_demand!(|setup| declare::build_with_idle_reports(setup, make)),
-    ..declare::BASE
+    ..declare::UNWEIGHTED
 };
 
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {

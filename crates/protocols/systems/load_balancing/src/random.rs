@@ -9,8 +9,11 @@ use super::system::declare;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
-pub(crate) static ALGORITHM: Algorithm =
-    Algorithm { id: "random", build: build_on_demand!(|setup| declare::build(setup, make)), ..declare::BASE };
+pub(crate) static ALGORITHM: Algorithm = Algorithm {
+    id: "random",
+    build: build_on_demand!(|setup| declare::build(setup, make)),
+    ..declare::UNWEIGHTED
+};
 
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(Random { last_pick: None })

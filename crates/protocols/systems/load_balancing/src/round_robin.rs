@@ -12,7 +12,7 @@ use netsplit_parts::record::Algorithm;
 pub(crate) static ALGORITHM: Algorithm = Algorithm {
     id: "round_robin",
     build: build_on_demand!(|setup| declare::build(setup, make)),
-    ..declare::BASE
+    ..declare::UNWEIGHTED
 };
 
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {

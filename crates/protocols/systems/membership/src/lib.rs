@@ -41,6 +41,7 @@ pub use message::{Gossip, State, Update};
 use netsplit_parts::common_params::SERVICE_TIME;
 use netsplit_parts::declare::{count, duration, real, switch};
 use netsplit_parts::fault_model::FaultModel;
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
     Algorithm, EVENTUAL_CONSISTENCY, Invariant, LEADER_ELECTION, Preset, PresetValue, Setup, Start, System,
@@ -89,6 +90,7 @@ pub static MEMBERSHIP: Algorithm = Algorithm {
         Invariant::equivalent_to("complete", "dead_are_known"),
         Invariant::equivalent_to("accurate", "living_are_known"),
     ],
+    node_params: &[NodeParams::all("member")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
@@ -197,12 +199,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Member> {
     let shared_config = Arc::new(Config::of(&setup.settings));
     let member = |index: u32| {
         let name = format!("n{}", index + 1);
-        let has_overrides = setup.overrides.iter().any(|(node, _)| *node == name);
-        let config = if has_overrides {
-            Arc::new(Config::of(setup.settings_of(&name)))
-        } else {
-            Arc::clone(&shared_config)
-        };
+        let config = setup.config_of(&name, &shared_config, Config::of);
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
         (meta, Member::new(config, index, setup.nodes))

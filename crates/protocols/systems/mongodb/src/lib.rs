@@ -70,6 +70,7 @@ use netsplit_parts::client::{ClientConfig, NearestServers, REQUESTS, Readers, Ro
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, System};
 
@@ -118,6 +119,7 @@ pub static MONGODB: Algorithm = Algorithm {
     promises: params::promises,
     invariants: &[Invariant::equivalent_to("reads_stay", "reads_stay")],
     warnings: |setup| operator::warnings(&replica_set(setup), &Config::of(&setup.settings)),
+    node_params: &[NodeParams::all("server")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

@@ -46,6 +46,7 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
     Algorithm, EVENTUAL_CONSISTENCY, Invariant, Leader, Preset, PresetValue, Setup, Start, System, Uses,
@@ -93,6 +94,7 @@ pub static MULTI_LEADER: Algorithm = Algorithm {
     },
     promises,
     invariants: &[Invariant::equivalent_to("concurrent_kept", "no_write_dropped")],
+    node_params: &[NodeParams::all("server")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

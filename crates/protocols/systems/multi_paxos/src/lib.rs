@@ -35,6 +35,7 @@ use netsplit_parts::declare::{concat_kinds, count, duration};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE, timing_warnings};
 use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::parameters;
 use netsplit_parts::paxos;
 use netsplit_parts::paxos::{Paxos, PlantedBug, Replica};
@@ -77,6 +78,7 @@ pub static MULTI_PAXOS: Algorithm = Algorithm {
         let config = Config::of(&setup.settings);
         timing_warnings(config.heartbeat, config.election_min, config.election_max)
     },
+    node_params: &[NodeParams::all("server")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

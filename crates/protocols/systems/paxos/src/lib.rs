@@ -34,6 +34,7 @@ use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::paxos::PlantedBug;
 use netsplit_parts::record::{Algorithm, LEADER_ELECTION, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
@@ -72,6 +73,7 @@ pub static PAXOS: Algorithm = Algorithm {
         )],
     },
     promises,
+    node_params: &[NodeParams::all("server")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

@@ -28,6 +28,7 @@ use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{self as workload, ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::record::{
     Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, REPLICATION, Setup, System,
 };
@@ -84,6 +85,10 @@ pub static PBFT: Algorithm = Algorithm {
         Invariant::implied_by("execution_order", "unique_prepare"),
     ],
     warnings: params::warnings,
+    node_params: &[
+        NodeParams::all_but("server", "quorum checkpoint_interval resend_interval"),
+        NodeParams::only("client", "resend_interval"),
+    ],
     build: build_on_demand!(build),
     ..Algorithm::DEFAULTS
 };
@@ -93,7 +98,7 @@ fn build(setup: &Setup) -> Box<dyn Simulation> {
     let mut nodes = Vec::new();
     for me in quorums.all() {
         let mut meta = setup.meta(replica_name(me), SERVER_ROLE);
-        let config = Config::of_node(setup, &meta.name);
+        let config = Config::of(setup.settings_of(&meta.name));
         meta.workers = 1;
         meta.sync_time = config.sync.clone();
         nodes.push((meta, Member::Replica(Box::new(Replica::new(me, config, quorums)))));
@@ -103,7 +108,7 @@ fn build(setup: &Setup) -> Box<dyn Simulation> {
     for index in 0..setup.workload.clients {
         let meta = setup.meta(format!("c{}", index + 1), CLIENT_ROLE);
         let driver = workload::Client::new(index, Arc::clone(&config));
-        let client = Client::new(driver, quorums, Config::of_node(setup, &meta.name).resend_interval);
+        let client = Client::new(driver, quorums, Config::of(setup.settings_of(&meta.name)).resend_interval);
         nodes.push((meta, Member::Client(Box::new(client))));
     }
     Box::new(Cluster::new(setup.seed, setup.network.clone(), nodes))

@@ -46,14 +46,6 @@ parameters! {
     }
 }
 
-impl Config {
-    /// Returns a node's settings. Checkpoints match only if all replicas use the same interval.
-    pub(crate) fn of_node(setup: &Setup, name: &str) -> Self {
-        let checkpoint_interval = Self::of(&setup.settings).checkpoint_interval;
-        Self { checkpoint_interval, ..Self::of(setup.settings_of(name)) }
-    }
-}
-
 pub(crate) fn promises(_: &Settings) -> Vec<Promise> {
     let live =
         Promise { assuming: &[Condition::EnoughReachable, Condition::DelaysBelowFailureTimeout], ..LIVE };
@@ -70,12 +62,6 @@ pub(crate) fn warnings(setup: &Setup) -> Vec<Text> {
     if (1..=config.resend_interval).contains(&setup.workload.timeout) {
         let text = Text::new("pbft-warning-resend").with("interval", Arg::Time(config.resend_interval));
         warnings.push(text.with("timeout", Arg::Time(setup.workload.timeout)));
-    }
-    for (node, settings) in &setup.overrides {
-        let Config { quorum, checkpoint_interval, .. } = Config::of(settings);
-        if (quorum, checkpoint_interval) != (config.quorum, config.checkpoint_interval) {
-            warnings.push(Text::new("pbft-warning-override").with("node", node.as_str()));
-        }
     }
     warnings
 }

@@ -57,7 +57,6 @@ pub static PING: Algorithm = Algorithm {
     promises,
     invariants: &[Invariant::equivalent_to("offset_within_bound", "ping_bound")],
     warnings,
-    node_params: Some(&[]),
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

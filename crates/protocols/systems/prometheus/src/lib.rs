@@ -17,6 +17,7 @@ mod scene;
 use netsplit_parts::client::REQUESTS;
 use netsplit_parts::declare::{concat, distribution, duration, real};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Hues, Invariant, OPERATIONS, Start, System, Uses};
@@ -64,6 +65,7 @@ pub static PROMETHEUS: Algorithm = Algorithm {
         Invariant::equivalent_to("stale_series_end", invariants::STALENESS),
         Invariant::equivalent_to("alerts_wait", invariants::PENDING_PERIOD),
     ],
+    node_params: &[NodeParams::only("app", "latency error_share error_from error_until")],
     build: build_on_demand!(|setup| monitoring::standalone(setup, monitoring::Config::every(SECOND))),
     ..Algorithm::DEFAULTS
 };

@@ -42,6 +42,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::{concat_kinds, count, distribution, duration, switch};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Hosted, hosted_cluster, library_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::record::{Algorithm, Cap, Invariant, Setup, System, Uses};
 use netsplit_parts::workload::Arrivals;
 use netsplit_parts::{build_on_demand, choices, parameters};
@@ -84,6 +85,7 @@ pub static QUORUM_REGISTERS: Algorithm = Algorithm {
         let copies = Config::of(&setup.settings).copies.min(setup.nodes);
         vec![Cap::new("copies", setup.nodes), Cap::new("r", copies), Cap::new("w", copies)]
     },
+    node_params: &[NodeParams::all_but("server", "coordinator")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

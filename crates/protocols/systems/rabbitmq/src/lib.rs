@@ -66,6 +66,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::raft::{self, Members};
@@ -105,7 +106,7 @@ const CONSUMERS: Object = Object {
 /// RabbitMQ's parameters, roles, messages and promises.
 pub static RABBITMQ: Algorithm = Algorithm {
     id: "rabbitmq",
-    semantics: 5,
+    semantics: 6,
     other_patterns: &[LEADER_ELECTION],
     nodes: netsplit_parts::ranges::RABBITMQ_NODES,
     params: Config::TABLE,
@@ -133,6 +134,10 @@ pub static RABBITMQ: Algorithm = Algorithm {
     ],
     // All messages go through one queue.
     uses: |_| Uses { keys: false, ..Uses::DATA },
+    node_params: &[
+        NodeParams::only("server", "memory disk disk_free_limit message_size service sync"),
+        NodeParams::only("consumer", "processing prefetch join"),
+    ],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
@@ -254,9 +259,9 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let mut nodes = Vec::new();
     for broker in &brokers {
         let name = format!("n{}", broker.0 + 1);
-        let capacity = Capacity::new(&Config::of(setup.settings_of(&name)));
-        let node = Member::Broker(Box::new(Broker::new(Arc::clone(&plan), broker.0, capacity)));
-        nodes.push((meta(name, 0, &plan.config.sync), node));
+        let plan = setup.config_of(&name, &plan, |own| Plan { config: Config::of(own), ..*plan });
+        let (meta, capacity) = (meta(name, 0, &plan.config.sync), Capacity::new(&plan.config));
+        nodes.push((meta, Member::Broker(Box::new(Broker::new(plan, broker.0, capacity)))));
     }
     for index in 0..plan.config.consumers {
         let name = format!("k{}", index + 1);

@@ -31,6 +31,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::raft::{Members, Raft};
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start, System};
 
@@ -78,6 +79,7 @@ pub static RAFT: Algorithm = Algorithm {
     promises: params::promises,
     invariants: &[Invariant::implied_by("linearizable", "fresh_reads")],
     warnings: params::warnings,
+    node_params: &[NodeParams::all("server")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

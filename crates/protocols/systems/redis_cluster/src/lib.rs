@@ -64,6 +64,7 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::keyhash::redis_slot;
 use netsplit_parts::names;
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::record::{
     Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, REPLICATION, SHARDING, Setup, System,
 };
@@ -87,7 +88,7 @@ static FAULT_MODEL: FaultModel = FaultModel {
 
 static REDIS_CLUSTER: Algorithm = Algorithm {
     id: "redis_cluster",
-    semantics: 3,
+    semantics: 4,
     pattern: SHARDING,
     other_patterns: &[REPLICATION, LEADER_ELECTION],
     nodes: (3, 30, 6),
@@ -115,7 +116,7 @@ static REDIS_CLUSTER: Algorithm = Algorithm {
         Invariant::equivalent_to("one_place", "one_place"),
     ],
     caps: params::caps,
-    node_params: Some(&["sync"]),
+    node_params: &[NodeParams::only("server", "timeout validity service sync")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
@@ -192,10 +193,10 @@ fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let mut nodes = Vec::new();
     for server in 0..plan.servers {
         let name = format!("n{}", server + 1);
-        let node_config = Config::of(setup.settings_of(&name));
+        let plan = setup.config_of(&name, &plan, |own| Plan { config: Config::of(own), ..*plan });
         let mut meta = setup.meta(name, 0);
-        (meta.workers, meta.absent, meta.sync_time) = (1, server >= plan.first, node_config.sync);
-        nodes.push((meta, Server::new(Arc::clone(&plan), server)));
+        (meta.workers, meta.absent, meta.sync_time) = (1, server >= plan.first, plan.config.sync.clone());
+        nodes.push((meta, Server::new(plan, server)));
     }
     let targets = (0..plan.first).map(NodeId).collect();
     let mut clients = ClientConfig::new(setup.workload.clone(), targets, Route::SlotMap);

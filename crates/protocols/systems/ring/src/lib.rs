@@ -39,6 +39,7 @@ use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::elections::synchronous_promises;
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Start, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
@@ -82,6 +83,7 @@ pub static RING: Algorithm = Algorithm {
         Invariant::implied_by("one_coordinator", "ring_highest"),
     ],
     warnings,
+    node_params: &[NodeParams::all_but("server", "order")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

@@ -50,6 +50,7 @@ use netsplit_parts::corpus;
 use netsplit_parts::declare::{concat_kinds, count, distribution, duration, real};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
@@ -72,6 +73,7 @@ static FAULT_MODEL: FaultModel =
 /// Scatter-gather search.
 static SEARCH: Algorithm = Algorithm {
     id: "search",
+    semantics: 2,
     pattern: SHARDING,
     other_patterns: &[LOAD_BALANCING],
     nodes: (1, 2000, 8),
@@ -96,7 +98,7 @@ static SEARCH: Algorithm = Algorithm {
         Invariant::equivalent_to("complete", "all_hits"),
     ],
     caps: |setup| vec![Cap::last_shard("replicas", setup)],
-    node_params: Some(&[]),
+    node_params: &[NodeParams::only("leaf", "service workers")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
@@ -141,7 +143,7 @@ choices! {
 }
 
 /// The static configuration that all nodes share. A leaf reads only its own shard.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Plan {
     pub config: Config,
     pub leaves: u32,
@@ -230,7 +232,10 @@ fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let mut servers = vec![(setup.meta("root1".to_owned(), 0), root)];
     servers.extend((0..setup.nodes).map(|leaf| {
         let (shard, _) = plan.place(leaf);
-        (setup.meta(format!("n{}", leaf + 1), 1), Member::Leaf(Leaf::new(Arc::clone(&plan), shard)))
+        let meta = setup.meta(format!("n{}", leaf + 1), 1);
+        let plan =
+            setup.config_of(&meta.name, &plan, |own| Plan { config: Config::of(own), ..Plan::clone(&plan) });
+        (meta, Member::Leaf(Leaf::new(plan, shard)))
     }));
     let clients = ClientConfig::new(setup.workload.clone(), vec![Plan::ROOT], Route::Session);
     let mut clients = clients.with_objects(SEARCH.operations);

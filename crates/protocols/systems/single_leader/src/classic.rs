@@ -17,6 +17,7 @@ use netsplit_parts::client::{REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::host::build_hosted;
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::record::{Algorithm, Setup};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
@@ -46,6 +47,7 @@ pub(crate) static SYNCHRONOUS: Algorithm = Algorithm {
     series: view::Measured::SERIES,
     lanes: &[("primaries", "")],
     promises: |_| promises(true),
+    node_params: &[NodeParams::all("server")],
     build: build_on_demand!(|setup| build(setup, true)),
     ..Algorithm::DEFAULTS
 };

@@ -49,6 +49,7 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration, message_kind, switch};
 use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::record::{Algorithm, Cap, Invariant, Setup, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
@@ -97,6 +98,7 @@ pub static SINGLE_LEADER: Algorithm = Algorithm {
     ],
     // One node needs no confirmation, but the setting cannot be 0.
     caps: |setup| vec![Cap::new("confirmations", (setup.nodes - 1).max(1))],
+    node_params: &[NodeParams::all("server")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

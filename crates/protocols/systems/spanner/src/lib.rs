@@ -45,6 +45,7 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration, switch};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Hosted, library_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
     Algorithm, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup, System, TRANSACTIONS, Uses,
@@ -98,6 +99,7 @@ pub static SPANNER: Algorithm = Algorithm {
         Invariant::equivalent_to("durable", "paxos_agreement"),
         Invariant::equivalent_to("durable", "log_survives"),
     ],
+    node_params: &[NodeParams::all_but("server", "staleness")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

@@ -37,6 +37,7 @@ use std::sync::Arc;
 
 use netsplit_parts::build_on_demand;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::record::{Algorithm, DATA_PROCESSING, Hues, Setup, Start, System, Uses};
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::{ActionKind, NodeRole, Value};
@@ -103,6 +104,20 @@ pub static SPARK: Algorithm = Algorithm {
     promises: invariants::promises,
     invariants: invariants::INVARIANTS,
     warnings: params::warnings,
+    node_params: &[
+        NodeParams::only(
+            "driver",
+            "shuffle_service speculation repeat speculation_quantile speculation_multiplier speculation_interval \
+             speculation_min_runtime speculation_efficiency task_failures stage_attempts network_timeout \
+             timeout_interval broken",
+        ),
+        NodeParams::only(
+            "host",
+            "cores shuffle_service variation heartbeat network_timeout fetch_retries fetch_retry_wait \
+             executor_startup broken",
+        ),
+        NodeParams::only("store", "network_timeout broken"),
+    ],
     build: build_on_demand!(build),
     ..Algorithm::DEFAULTS
 };

@@ -40,6 +40,7 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, duration, switch};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::{NodeParams, Nodes};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, Leader, REPLICATION, Setup, Start, System, TRANSACTIONS};
 use netsplit_parts::{build_on_demand, choices, parameters};
@@ -74,6 +75,10 @@ pub static TWO_PHASE_COMMIT: Algorithm = Algorithm {
     ],
     // With one transaction at a time, the map and the board show the same one.
     start: Start { rate: 0.0, params: &[("/workload/clients", Value::Int(1))] },
+    node_params: &[
+        NodeParams::only("server", "timeout patience service sync").on(Nodes::First),
+        NodeParams::all_but("server", "timeout").on(Nodes::AllButFirst),
+    ],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

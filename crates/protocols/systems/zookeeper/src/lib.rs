@@ -51,6 +51,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start, System};
@@ -96,6 +97,7 @@ pub static ZOOKEEPER: Algorithm = Algorithm {
     start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(SECOND))] },
     promises: params::promises,
     invariants: &[Invariant::equivalent_to("sequential", "session_order")],
+    node_params: &[NodeParams::all_but("server", "contenders recipe hold")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

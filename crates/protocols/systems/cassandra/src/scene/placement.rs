@@ -51,7 +51,13 @@ pub(super) fn layout(cluster: &Cluster<'_>) -> String {
         Strategy::NetworkTopology => "NetworkTopologyStrategy",
         Strategy::Simple => "SimpleStrategy",
     };
-    text!("scene-cassandra-layout", strategy = strategy, count = config.num_tokens)
+    let counts =
+        cluster.plan.tokens.iter().take(cluster.plan.members as usize).map(|tokens| tokens.len() as u32);
+    let (fewest, most) = (counts.clone().min().unwrap_or(0), counts.max().unwrap_or(0));
+    if fewest < most {
+        return text!("scene-cassandra-uneven-layout", strategy = strategy, fewest = fewest, most = most);
+    }
+    text!("scene-cassandra-layout", strategy = strategy, count = most)
 }
 
 fn row(cluster: &Cluster<'_>, nodes: &[u32], key: u64, id: &str) -> Row {

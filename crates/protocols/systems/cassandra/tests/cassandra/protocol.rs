@@ -15,7 +15,7 @@ use netsplit_sim::{Cluster, Simulation, chaos};
 use netsplit_system_cassandra::*;
 use netsplit_testkit::engine::Summary;
 use netsplit_testkit::faults::RandomFaults;
-use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
+use netsplit_testkit::{SetupBuilder, engine, faults, seeds, with_node_param};
 
 const SYNC: Nanos = 2 * MILLISECOND;
 
@@ -122,6 +122,17 @@ fn latency_follows_the_responses_that_the_consistency_level_needs() {
             }
         }
     }
+}
+
+#[test]
+fn a_node_with_more_tokens_owns_more_of_the_ring() {
+    let setup = baseline().nodes(4).workload(scripted_only()).build();
+    let sim = cluster(&with_node_param(setup, "n4", "num_tokens", Value::Int(48)));
+    let ranges: Vec<_> = server(&sim, 0).ring.current.spans().filter(|(_, owner)| *owner == 3).collect();
+    let size: f64 = ranges.iter().map(|((start, end), _)| end.wrapping_sub(*start) as f64).sum();
+    let share = size / u64::MAX as f64;
+    // n4 has half of the 96 tokens.
+    assert!(ranges.len() == 48 && (0.45..0.55).contains(&share), "{} ranges, {share}", ranges.len());
 }
 
 #[test]

@@ -16,6 +16,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::{concat_kinds, count, duration, switch};
 use netsplit_parts::etcd::{self, Consistency, Etcd, Server};
 use netsplit_parts::host::hosted_cluster;
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::raft::Members;
@@ -35,6 +36,7 @@ const REJECTED_QUERIES: &str = "rejected_queries";
 
 pub(crate) static FAILOVER: Algorithm = Algorithm {
     id: "etcd_failover",
+    semantics: 2,
     pattern: LEADER_ELECTION,
     nodes: (1, 7, 3),
     params: Config::TABLE,
@@ -47,7 +49,10 @@ pub(crate) static FAILOVER: Algorithm = Algorithm {
     lanes: &[("leaders", ""), ("primaries", "")],
     uses: |_| Uses { keys: false, ..Uses::DATA },
     promises: |_| vec![Promise::not_promised("live", Aspect::Liveness)],
-    node_params: Some(&["election", "pre_vote"]),
+    node_params: &[
+        NodeParams::only("server", "election pre_vote"),
+        NodeParams::only("database", "query_time"),
+    ],
     build: build_on_demand!(build),
     ..Algorithm::DEFAULTS
 };
@@ -82,7 +87,8 @@ fn build(setup: &Setup) -> Box<dyn Simulation> {
     for index in 0..config.databases {
         let mut meta = setup.meta(format!("d{}", index + 1), 1);
         (meta.workers, meta.queue_limit) = (1, QUEUE_LIMIT);
-        nodes.push((meta, Node::Database(Database::new(config.clone(), index, setup.nodes))));
+        let database = Database::new(Config::of(setup.settings_of(&meta.name)), index, setup.nodes);
+        nodes.push((meta, Node::Database(database)));
     }
     let databases = (setup.nodes..setup.nodes + config.databases).map(NodeId).collect();
     let clients = ClientConfig::new(setup.workload.clone(), databases, Route::Any);

@@ -15,6 +15,7 @@ use super::params::{BalancerSettings, TierSettings};
 pub(crate) use super::params::{HOUR, SHARED, with};
 use super::{cluster, cluster_with};
 use netsplit_parts::build_on_demand;
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Cap, Invariant, LOAD_BALANCING, Setup, Start, Uses};
 
@@ -68,9 +69,20 @@ pub(crate) const BASE: Algorithm = Algorithm {
     invariants: &[Invariant::implied_by(SURVIVES_BACKEND_FAILURE, SURVIVES_BACKEND_FAILURE)],
     warnings,
     caps: |setup| vec![Cap::new("backups", setup.nodes - 1)],
+    node_params: &[BACKEND_PARAMS, NodeParams::only("backend", "weight"), DATABASE_PARAMS],
     build: build_on_demand!(|setup| build(setup, super::super::round_robin::make)),
     ..Algorithm::DEFAULTS
 };
+
+/// The base of the rules that ignore weights.
+pub(crate) const UNWEIGHTED: Algorithm =
+    Algorithm { node_params: &[BACKEND_PARAMS, DATABASE_PARAMS], ..BASE };
+
+const BACKEND_PARAMS: NodeParams = NodeParams::only(
+    "backend",
+    "service workers queue_limit backup discipline warm_up cold_factor shed_wait error_from error_latency maxconn",
+);
+const DATABASE_PARAMS: NodeParams = NodeParams::only("database", "database_service database_workers");
 
 const SERVICE: (&str, Value) =
     ("service", Value::Distribution(Distribution::Exponential { mean: 20 * MILLISECOND }));

@@ -66,6 +66,7 @@ pub fn cluster_with(setup: &Setup, rule: Make, reports_idle: bool) -> Cluster<Ho
         let own = BackendSettings::of(setup.settings_of(&backend_name(index)));
         BackendSettings { abandoned, backup: own.backup || backups.contains(&index), ..own }
     };
+    let connection_limit = |index: u32| setup.settings_of(&backend_name(index)).int("maxconn") as u32;
     let router_config = Arc::new(RouterConfig {
         balancers: Arc::clone(&balancers),
         maglev: tiers.spread == Spread::Maglev,
@@ -84,6 +85,7 @@ pub fn cluster_with(setup: &Setup, rule: Make, reports_idle: bool) -> Cluster<Ho
         present: settings.attachment().get(1).map_or(setup.nodes, |count| *count as u32),
         weights: (0..backends).map(|index| overrides(index).weight).collect(),
         is_backup: (0..backends).map(|index| overrides(index).backup).collect(),
+        connection_limits: (0..backends).map(connection_limit).collect(),
         flows,
         first_client,
         client_timeout: setup.workload.timeout,

@@ -63,6 +63,7 @@ use netsplit_parts::declare::{concat_kinds, count, duration, switch};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::keyhash::{Bson, mongodb_hashed};
+use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Cap, Hues, Invariant, Leader, SHARDING, Setup, Start};
@@ -70,7 +71,7 @@ use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
 pub static SHARDED: Algorithm = Algorithm {
     id: "mongodb_sharded",
-    semantics: 4,
+    semantics: 5,
     pattern: SHARDING,
     nodes: (1, 15, 6),
     params: Config::TABLE,
@@ -110,7 +111,11 @@ pub static SHARDED: Algorithm = Algorithm {
     ],
     warnings,
     caps: |setup| vec![Cap::last_shard("members", setup)],
-    node_params: Some(&[]),
+    node_params: &[
+        NodeParams::only("mongod", "service sync"),
+        NodeParams::only("config", "service sync"),
+        NodeParams::only("router", "service"),
+    ],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
@@ -198,7 +203,7 @@ roles! {
 }
 
 /// The cluster's topology, which all nodes share.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Plan {
     pub config: Config,
     /// The members of each shard, followed by the config servers.
@@ -292,6 +297,11 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let (configs, routers) = others.split_at(config.configs as usize);
     let sets = members.chunks(config.members as usize).chain([configs]).map(<[NodeId]>::to_vec).collect();
     let plan = Arc::new(Plan { config, sets, routers: routers.to_vec() });
+    let machine = |name: String, role: u8| {
+        let plan =
+            setup.config_of(&name, &plan, |own| Plan { config: Config::of(own), ..Plan::clone(&plan) });
+        (meta(setup, &plan, name, role), plan)
+    };
     let mut nodes = Vec::new();
     for (index, set) in plan.sets.iter().enumerate() {
         let member_config =
@@ -300,21 +310,17 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         for node in set {
             let server = Server::new(*node, Arc::clone(&mongod), Arc::clone(&replica_set));
             if index < plan.shards() {
-                let shard = Shard::new(Arc::clone(&plan), index as u8, server);
-                nodes.push((
-                    meta(setup, &plan, format!("n{}", node.0 + 1), 0),
-                    Member::Shard(Box::new(shard)),
-                ));
+                let (meta, plan) = machine(format!("n{}", node.0 + 1), 0);
+                nodes.push((meta, Member::Shard(Box::new(Shard::new(plan, index as u8, server)))));
             } else {
-                let name = format!("cfg{}", node.0 + 1 - setup.nodes);
-                let config_server = ConfigServer::new(Arc::clone(&plan), server);
-                nodes.push((meta(setup, &plan, name, 1), Member::ConfigServer(Box::new(config_server))));
+                let (meta, plan) = machine(format!("cfg{}", node.0 + 1 - setup.nodes), 1);
+                nodes.push((meta, Member::ConfigServer(Box::new(ConfigServer::new(plan, server)))));
             }
         }
     }
     for index in 0..plan.routers.len() {
-        let router = Router::new(Arc::clone(&plan));
-        nodes.push((meta(setup, &plan, format!("m{}", index + 1), 2), Member::Router(router)));
+        let (meta, plan) = machine(format!("m{}", index + 1), 2);
+        nodes.push((meta, Member::Router(Router::new(plan))));
     }
     let mut clients = ClientConfig::new(setup.workload.clone(), plan.routers.clone(), Route::Leader)
         .with_objects(SHARDED.operations);

@@ -113,7 +113,7 @@ impl Balancer {
         let Some(attempt) = call.take_attempt(ticket) else { return };
         let is_last_attempt = call.in_flight().next().is_none();
         self.ledger.tries_given_up += 1;
-        self.peers.attempt_ended(attempt.backend, &self.config);
+        self.peers.attempt_ended(attempt.backend);
         self.peers.streaks[attempt.backend as usize].withdraw();
         // If no attempt is left, the other copy started and has since failed.
         if is_last_attempt {
@@ -141,7 +141,7 @@ impl Balancer {
         let leaks =
             self.config.tiers.broken == PlantedBug::LeaksActiveCount && outcome == AttemptOutcome::TimedOut;
         if !leaks {
-            self.peers.attempt_ended(attempt.backend, &self.config);
+            self.peers.attempt_ended(attempt.backend);
         }
         let has_other_attempt = self.calls.get(number).is_some_and(|call| call.in_flight().next().is_some());
         let will_retry = !is_success && !has_other_attempt && self.may_retry(number, outcome, ctx);

@@ -295,7 +295,7 @@ impl Balancer {
         };
         if call.target == Target::Previous {
             let last = call.previous_backend();
-            let has_capacity = self.peers.all[last as usize].has_capacity(&self.config);
+            let has_capacity = self.peers.all[last as usize].has_capacity();
             return if has_capacity { Selection::Backend(last) } else { Selection::Full };
         }
         if self.peers.usable.is_empty() {
@@ -317,7 +317,7 @@ impl Balancer {
             allowed.extend(candidates.iter().copied().filter(is_allowed));
         }
         if candidates.is_empty() || (call.tries > 0 && allowed.is_empty()) {
-            allowed.extend(self.peers.ready_overflow(&self.config).filter(is_allowed));
+            allowed.extend(self.peers.ready_overflow().filter(is_allowed));
         }
         let allows_repeat = allowed.is_empty() && !(call.retrying && self.config.settings.retry_once);
         let ready: &[u32] = if allows_repeat { candidates } else { &allowed };
@@ -352,7 +352,7 @@ impl Balancer {
         };
         self.allowed_backends = allowed;
         match selection {
-            Selection::Backend(backend) if !self.peers.all[backend as usize].has_capacity(&self.config) => {
+            Selection::Backend(backend) if !self.peers.all[backend as usize].has_capacity() => {
                 Selection::WaitFor(backend)
             }
             selection => selection,
@@ -386,7 +386,7 @@ impl Balancer {
         }
         for attempt in call.in_flight() {
             self.ledger.tries_given_up += 1;
-            self.peers.attempt_ended(attempt.backend, &self.config);
+            self.peers.attempt_ended(attempt.backend);
             if result.is_none() {
                 // NGINX releases the backend of an aborted request without a failure, which can clear earlier
                 // failures.

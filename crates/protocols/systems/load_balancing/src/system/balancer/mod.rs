@@ -70,6 +70,8 @@ pub(crate) struct BalancerConfig {
     /// The weight of each backend.
     pub weights: Vec<u32>,
     pub is_backup: Vec<bool>,
+    /// The `maxconn` of each backend, or 0 for no limit.
+    pub connection_limits: Vec<u32>,
     /// The hash of each client, in node order from `first_client`.
     pub flows: Arc<Vec<u64>>,
     pub first_client: u32,
@@ -77,6 +79,13 @@ pub(crate) struct BalancerConfig {
     pub client_timeout: Nanos,
     /// Whether the metrics include the [counts of the limits](limits).
     pub reports_limits: bool,
+}
+
+impl BalancerConfig {
+    /// Whether any backend has a connection limit, so that requests can queue in the balancer.
+    pub(crate) fn limits_connections(&self) -> bool {
+        self.connection_limits.iter().any(|limit| *limit > 0)
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

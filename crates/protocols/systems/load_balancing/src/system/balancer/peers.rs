@@ -20,6 +20,8 @@ pub struct Peer {
     /// The active requests that other balancers reported for the backend.
     pub(crate) others: u32,
     pub weight: u32,
+    /// The limit on `open`, or 0 for none.
+    maxconn: u32,
     /// Whether the backend is registered and not draining.
     pub(crate) member: bool,
     /// The total number of attempts sent to the backend.
@@ -36,8 +38,8 @@ pub struct Peer {
 
 impl Peer {
     /// Whether the backend is below its connection limit.
-    pub(super) fn has_capacity(&self, config: &BalancerConfig) -> bool {
-        config.settings.maxconn == 0 || self.open < config.settings.maxconn
+    pub(super) fn has_capacity(&self) -> bool {
+        self.maxconn == 0 || self.open < self.maxconn
     }
 
     /// Whether any health check excludes the backend. NGINX's passive checks never exclude a `lone` backend.
@@ -105,6 +107,7 @@ impl Peers {
             open: 0,
             others: 0,
             weight: config.weights[index as usize],
+            maxconn: config.connection_limits[index as usize],
             member: index < config.present,
             tries: 0,
             entered_rotation_at: Nanos::MAX,
@@ -152,7 +155,7 @@ impl Peers {
         if self.is_ready_stale {
             self.is_ready_stale = false;
             self.ready.clear();
-            let has_capacity = |index: &&u32| self.all[**index as usize].has_capacity(config);
+            let has_capacity = |index: &&u32| self.all[**index as usize].has_capacity();
             self.ready.extend(self.usable.iter().filter(has_capacity));
         }
     }
@@ -230,7 +233,7 @@ impl Peers {
         if self.is_in_rotation[index] {
             self.open += 1;
         }
-        self.is_ready_stale |= config.settings.maxconn > 0 && peer.open >= config.settings.maxconn;
+        self.is_ready_stale |= !peer.has_capacity();
         if config.settings.max_fails > 0 && peer.passive.fails > 0 {
             peer.passive.picked(now, config.settings.fail_timeout);
             self.is_usable_stale |= peer.passive.fails >= config.settings.max_fails;
@@ -238,7 +241,7 @@ impl Peers {
     }
 
     /// Records the end of an attempt.
-    pub(super) fn attempt_ended(&mut self, backend: u32, config: &BalancerConfig) {
+    pub(super) fn attempt_ended(&mut self, backend: u32) {
         let index = backend as usize;
         let peer = &mut self.all[index];
         if peer.open > 0 {
@@ -248,7 +251,7 @@ impl Peers {
                 self.open -= 1;
             }
         }
-        self.is_ready_stale |= config.settings.maxconn > 0 && peer.open + 1 >= config.settings.maxconn;
+        self.is_ready_stale |= peer.maxconn > 0 && peer.open + 1 >= peer.maxconn;
     }
 
     /// How often the rotation has been recomputed, or `None` while it is stale.
@@ -270,8 +273,8 @@ impl Peers {
     }
 
     /// The backups on standby that could take a request now.
-    pub(super) fn ready_overflow(&self, config: &BalancerConfig) -> impl Iterator<Item = u32> {
-        self.overflow.iter().copied().filter(|index| self.all[*index as usize].has_capacity(config))
+    pub(super) fn ready_overflow(&self) -> impl Iterator<Item = u32> {
+        self.overflow.iter().copied().filter(|index| self.all[*index as usize].has_capacity())
     }
 
     /// The member backends with their indexes.

@@ -55,7 +55,7 @@ impl Balancer {
                 break;
             }
             self.peers.refresh(ctx.elapsed(), &self.config);
-            if self.peers.ready.is_empty() && self.peers.ready_overflow(&self.config).next().is_none() {
+            if self.peers.ready.is_empty() && self.peers.ready_overflow().next().is_none() {
                 return;
             }
             let Some(number) = self.waiting.pop_front() else { return };
@@ -81,7 +81,7 @@ impl Balancer {
                 !self.peers.usable.is_empty() && self.peers.usable.binary_search(&backend).is_err();
             let moves = has_left && self.config.settings.retry_elsewhere;
             let call = self.calls.get_mut(number);
-            if call.is_some() && !moves && !self.peers.all[backend as usize].has_capacity(&self.config) {
+            if call.is_some() && !moves && !self.peers.all[backend as usize].has_capacity() {
                 return;
             }
             self.backend_queues.get_mut(&backend).and_then(VecDeque::pop_front);

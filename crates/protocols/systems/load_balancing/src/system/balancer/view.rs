@@ -35,7 +35,7 @@ impl Balancer {
         let mut view = NodeView::new(Body::Balancer, "role-balancer");
         if detail >= Detail::Card {
             view.items.push(Item::Fact("lb-open", self.calls.len().to_string()));
-            if self.config.settings.maxconn > 0 {
+            if self.config.limits_connections() {
                 view.items.push(Item::Queue(0, self.waiting_count, self.config.settings.queue_max));
                 view.items.push(Item::Fact("lb-waiting", self.waiting_count.to_string()));
             }

@@ -12,7 +12,7 @@ const BACKEND_WEIGHT: u32 = 3;
 
 pub(super) fn add_board(scene: &mut Scene, pool: &Pool<'_>, demand: &Demand) {
     let mut phases = Vec::from_iter(demand.overdue.map(overdue_requests));
-    if pool.config.settings.maxconn > 0 {
+    if pool.config.limits_connections() {
         phases.push(balancer_queue(pool));
     }
     let trays = pool.present().map(|backend| tray(pool, backend, backend_header(pool, backend))).collect();

@@ -120,7 +120,10 @@ impl<'a> Rotation<'a> {
         let backend = self.balancer.most_awaited_backend()?;
         let wait =
             Reason::degrading(Text::new("why-lb-affinity")).by([self.node]).awaiting([self.node_of(backend)]);
-        Some(wait.with("connections", self.tiers.config.settings.maxconn).adjustable("preserve_affinity"))
+        Some(
+            wait.with("connections", self.tiers.config.connection_limits[backend])
+                .adjustable("preserve_affinity"),
+        )
     }
 
     fn backups_in_use(&self) -> Option<Reason> {

@@ -1,0 +1,104 @@
+//! Warnings about the fields of `workload` and `network` that a run does not use.
+
+use netsplit_protocols::parts::operations::Object;
+use netsplit_scenario::{Mode, Scenario, to_value};
+use netsplit_sim::history::Function;
+
+use crate::catalog::defaults::{default_scenario, workbench_scenario};
+use crate::catalog::no_op_faults::no_op_reason;
+use crate::i18n::text::translate;
+use crate::run::experiment::Experiment;
+
+/// The fields that shape a fixed workload.
+const FIXED_WORKLOAD_FIELDS: [&str; 5] = ["clients", "rate", "start", "stop", "warm_up"];
+
+/// Why a field has no effect.
+#[derive(Clone, Copy)]
+enum Reason {
+    NotModeled,
+    NoClients,
+    FixedWorkload,
+    NoKeys,
+    OneKindOfRequest,
+    ClosedLoop,
+    NoClosedLoop,
+    NoRetries,
+    Streams,
+}
+
+impl Reason {
+    fn warning(self, path: String) -> String {
+        let id = match self {
+            Self::NotModeled => "warning-unused-not-modeled",
+            Self::NoClients => "warning-unused-no-clients",
+            Self::FixedWorkload => "warning-unused-fixed-workload",
+            Self::NoKeys => "warning-unused-no-keys",
+            Self::OneKindOfRequest => "warning-unused-one-kind",
+            Self::ClosedLoop => "warning-unused-closed-loop",
+            Self::NoClosedLoop => "warning-unused-no-closed-loop",
+            Self::NoRetries => "warning-unused-no-retries",
+            Self::Streams => "warning-unused-streams",
+        };
+        translate(id, &[("path", path)])
+    }
+}
+
+pub(super) fn warnings(experiment: &Experiment) -> Vec<String> {
+    [workload_warnings(experiment), network_warnings(&experiment.scenario)].concat()
+}
+
+fn workload_warnings(experiment: &Experiment) -> Vec<String> {
+    let warning =
+        |field: &String| Some(workload_reason(experiment, field)?.warning(format!("workload.{field}")));
+    chosen_workload_fields(&experiment.scenario).iter().filter_map(warning).collect()
+}
+
+/// The fields whose values the author chose. A document that started as one of netsplit's new scenarios also has their values.
+fn chosen_workload_fields(scenario: &Scenario) -> Vec<String> {
+    let (pattern, algorithm) = (&scenario.system.pattern, &scenario.system.algorithm);
+    let starters = [default_scenario(pattern, algorithm), workbench_scenario(pattern, algorithm)];
+    let suggestions = starters.map(|starter| to_value(&starter.workload));
+    // This leaves out the fields that have their default values.
+    let workload = to_value(&scenario.workload);
+    let fields = workload.as_object().into_iter().flatten();
+    let chosen = fields.filter(|(field, value)| suggestions.iter().all(|it| it.get(field) != Some(value)));
+    chosen.map(|(field, _)| field.clone()).collect()
+}
+
+fn workload_reason(experiment: &Experiment, field: &str) -> Option<Reason> {
+    let (workload, instance) = (&experiment.scenario.workload, experiment.instance());
+    let uses = (instance.algorithm().uses)(instance.settings());
+    match field {
+        "value_bytes" | "sessions" => Some(Reason::NotModeled),
+        "clients" if workload.clients == 0 => None,
+        _ if !uses.clients || workload.clients == 0 => Some(Reason::NoClients),
+        _ if experiment.capabilities.has_fixed_workload => {
+            (!FIXED_WORKLOAD_FIELDS.contains(&field)).then_some(Reason::FixedWorkload)
+        }
+        "keys" | "skew" if !uses.keys => Some(Reason::NoKeys),
+        "read_share" if !has_reads_and_updates(instance.algorithm().operations) => {
+            Some(Reason::OneKindOfRequest)
+        }
+        "rate" | "client_skew" if workload.mode == Mode::Closed => Some(Reason::ClosedLoop),
+        "think" if workload.mode != Mode::Closed => Some(Reason::NoClosedLoop),
+        "backoff" | "retry_budget" if workload.retries == 0 => Some(Reason::NoRetries),
+        _ => None,
+    }
+}
+
+fn has_reads_and_updates(objects: &[Object]) -> bool {
+    let functions = || objects.iter().flat_map(Object::generated_functions).map(|(function, _)| function);
+    // The reads and updates of a transaction are its steps.
+    functions().any(|function| function == Function::Transact)
+        || functions().any(Object::counts_as_read) && !functions().all(Object::counts_as_read)
+}
+
+fn network_warnings(scenario: &Scenario) -> Vec<String> {
+    let network = &scenario.network;
+    // Each of these fields has the name and the effect of a fault.
+    [("duplicate", network.duplicate), ("reorder", network.reorder)]
+        .into_iter()
+        .filter(|(fault, probability)| *probability > 0.0 && no_op_reason(scenario, fault).is_some())
+        .map(|(fault, _)| Reason::Streams.warning(format!("network.{fault}")))
+        .collect()
+}
