@@ -33,6 +33,7 @@ mod gallery;
 mod group_commit;
 mod guarantees;
 mod harm;
+mod ignored_input;
 mod inspector;
 mod instances;
 mod intervals;

@@ -29,6 +29,22 @@ fn figures_reports_the_line_of_a_mistake_or_a_false_claim() {
 }
 
 #[test]
+fn figures_warns_about_input_that_the_run_ignores() {
+    let figure = "\
+system: {algorithm: crdt_counter, nodes: 2}
+duration: 200ms
+workload: {timeout: 50ms, retries: 1, value_bytes: 1000}
+operations: [{at: 10ms, client: c1, f: add, key: likes, value: 1}]
+faults: [{at: 0s, kind: one_way, link: n1>c1}]
+";
+    let output = netsplit(&["figures", &temp_file("likes.yaml", figure)]);
+    let warnings = stderr(&output);
+    assert!(output.status.success(), "{output:?}");
+    assert!(warnings.contains("likes.yaml:1: workload.value_bytes has no effect"), "{warnings}");
+    assert!(warnings.contains("c1 gave up on a write"), "{warnings}");
+}
+
+#[test]
 fn figures_writes_a_still_that_links_to_its_run() {
     let folder = temp_dir("figures");
     let button = "buttons: [{label: Crash, fault: {kind: crash, node: n3}}]";
