@@ -15,6 +15,8 @@ raft-param-check-quorum = CheckQuorum
     .help = Ein Leader, der für die Dauer eines Election-Timeouts keine Mehrheit hört, tritt zurück.
 raft-param-refuse-votes = Leader Stickiness
     .help = Nach jedem Heartbeat verweigert ein Server für einen minimalen Election-Timeout seine Stimme. Lease-Reads schalten das ein.
+raft-param-no-op = No-op nach der Wahl
+    .help = Ein neuer Leader hängt einen leeren Eintrag an, der die Einträge früherer Terms committet. Ohne ihn warten sie wie in den Abbildungen des Raft-Papers auf die nächste Anfrage oder Änderung der Mitglieder.
 raft-param-reads = Lesemodus
     .help = Der Leader kann jeden Lesezugriff ins Log schreiben, seine Rolle mit einer Runde Heartbeats bestätigen (ReadIndex), sich auf eine uhrenbasierte Lease verlassen oder seinen lokalen, womöglich veralteten Zustand lesen.
     .log = Log
@@ -67,6 +69,7 @@ raft-action-add-node = Server aufnehmen
 raft-action-remove-node = Server entfernen
 raft-action-remove-silent = Nicht antwortenden Server entfernen
 raft-promise-linearizable-local = Ein abgesetzter Leader kann beim Lesen einen alten Wert liefern.
+raft-promise-linearizable-local-without-no-op = Ein abgesetzter Leader kann beim Lesen einen alten Wert liefern, und ein neuer ebenfalls, bis sein erster Schreibzugriff committet ist.
 
 sessions = Sessions
 raft-promise-live-fixed-timeout = Ohne zufällige Election-Timeouts können sich Pattwahlen endlos wiederholen.

@@ -15,6 +15,8 @@ raft-param-check-quorum = CheckQuorum
     .help = The leader steps down if it does not hear from a majority within an election timeout.
 raft-param-refuse-votes = Leader stickiness
     .help = After each heartbeat, a server refuses to vote until the minimum election timeout has passed. Lease reads turn this on.
+raft-param-no-op = No-op after an election
+    .help = A new leader appends an empty entry, which commits the entries from earlier terms. Without it, as in the Raft paper's figures, they wait for the next request or membership change.
 raft-param-reads = Read mode
     .help = The leader can commit each read to the log, confirm its leadership with a round of heartbeats (ReadIndex), rely on a clock-based lease, or read its local state, which may be stale.
     .log = Log
@@ -67,6 +69,7 @@ raft-action-add-node = Add a server
 raft-action-remove-node = Remove server
 raft-action-remove-silent = Remove an unresponsive server
 raft-promise-linearizable-local = A deposed leader may answer a read with a stale value.
+raft-promise-linearizable-local-without-no-op = A deposed leader may answer a read with a stale value, and so may a new leader until its first write commits.
 
 sessions = sessions
 raft-promise-live-fixed-timeout = Without randomized election timeouts, split votes can repeat forever.

@@ -15,6 +15,8 @@ raft-param-check-quorum = CheckQuorum
     .help = Un líder que no oye a una mayoría durante un timeout de elección renuncia.
 raft-param-refuse-votes = Leader stickiness
     .help = Tras cada heartbeat, un servidor niega su voto durante un timeout mínimo de elección. Las lecturas con lease lo activan.
+raft-param-no-op = No-op tras una elección
+    .help = Un líder nuevo añade una entrada vacía, que confirma las de mandatos anteriores. Sin ella, como en las figuras del artículo de Raft, esperan a la siguiente petición o cambio de miembros.
 raft-param-reads = Modo de lectura
     .help = El líder puede pasar cada lectura por el log, confirmar su liderazgo con una ronda de heartbeats (ReadIndex), confiar en un lease basado en relojes o leer su estado local, que puede estar obsoleto.
     .log = Log
@@ -67,6 +69,7 @@ raft-action-add-node = Añadir un servidor
 raft-action-remove-node = Quitar servidor
 raft-action-remove-silent = Quitar un servidor que no responde
 raft-promise-linearizable-local = Un líder depuesto puede responder a una lectura con un valor viejo.
+raft-promise-linearizable-local-without-no-op = Un líder depuesto puede responder a una lectura con un valor viejo, y también uno nuevo hasta que confirme su primera escritura.
 
 sessions = sesiones
 raft-promise-live-fixed-timeout = Sin timeouts de elección aleatorios, los empates pueden repetirse indefinidamente.

@@ -122,6 +122,7 @@ fn raft_config() -> RaftConfig {
         pre_vote: false,
         check_quorum: false,
         has_sticky_leader: false,
+        starts_term_with_no_op: true,
         lease: 0,
         joint_consensus: false,
         max_entries: 64,

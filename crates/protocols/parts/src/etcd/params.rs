@@ -69,6 +69,7 @@ impl Config {
             pre_vote: self.pre_vote,
             check_quorum: true,
             has_sticky_leader: true,
+            starts_term_with_no_op: true,
             lease: 0,
             joint_consensus: false,
             max_entries: 64,

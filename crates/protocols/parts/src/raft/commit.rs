@@ -9,8 +9,10 @@
 
 use netsplit_sim::NodeId;
 use netsplit_sim::small;
+use netsplit_sim::view::Text;
 
 use super::config::PlantedBug;
+use super::message::Payload;
 use super::replica::{Progress, RaftCtx, Replica, Role};
 
 impl Replica {
@@ -71,6 +73,20 @@ impl Replica {
                     self.replicate_or_heartbeat(peer, ctx);
                 }
             }
+        }
+    }
+
+    /// Returns whether this is a leader whose log has no entry of its own term, so that it can commit nothing.
+    pub fn lacks_entry_in_term(&self) -> bool {
+        self.role == Role::Leader && self.log.last_term() != self.term
+    }
+
+    /// Appends the no-op that the leader omitted when it was elected, unless it has an entry of its term by now. Reads and
+    /// membership changes wait for such an entry to commit, and no command may ever arrive. `note` says which is waiting.
+    pub(super) fn ensure_entry_in_term(&mut self, note: &'static str, ctx: &mut RaftCtx<'_>) {
+        if self.lacks_entry_in_term() {
+            ctx.note(|| Text::new(note).with("term", self.term));
+            self.propose(Payload::Noop, ctx);
         }
     }
 

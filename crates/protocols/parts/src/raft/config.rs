@@ -23,6 +23,9 @@ pub struct RaftConfig {
     /// Whether to reject candidates within the minimum election timeout of hearing from a leader (section
     /// 4.2.3).
     pub has_sticky_leader: bool,
+    /// Whether a new leader appends a no-op at once. Without it, the entries of earlier terms stay uncommitted until the
+    /// next command (section 3.6.2), as in the paper's figures.
+    pub starts_term_with_no_op: bool,
     /// The duration of a read lease, or 0 to disable leases (section 6.4.1). It starts when the leader sends
     /// a heartbeat that a majority then acknowledges.
     pub lease: Nanos,

@@ -152,7 +152,15 @@ impl Replica {
         let (term, votes) = (self.term, u64::from(self.votes.count_ones()));
         ctx.notable(|| Text::new("raft-leads").with("term", term).with("votes", votes));
         self.start_heartbeat_round(ctx);
-        self.append(Payload::Noop, ctx);
+        if self.config.starts_term_with_no_op {
+            self.append(Payload::Noop, ctx);
+        } else {
+            // No new entry announces the leader, or makes it count its own log.
+            for peer in self.peers() {
+                self.replicate_or_heartbeat(peer, ctx);
+            }
+            self.when_durable(Effect::OwnLog { term, index: self.log.last_index() }, ctx);
+        }
         self.flush(ctx);
         self.heartbeat_timer = Some(ctx.set_timer(self.config.heartbeat, Timer::Heartbeat));
     }

@@ -218,8 +218,11 @@ impl Replica {
         let previous_change_committed =
             self.members_index <= self.commit || bug == PlantedBug::OverlappingMembershipChanges;
         let is_safe_to_start = committed_in_term && previous_change_committed && !self.members.is_joint();
-        if ready.is_empty() || !is_safe_to_start {
+        if ready.is_empty() {
             return;
+        }
+        if !is_safe_to_start {
+            return self.ensure_entry_in_term("raft-no-op-for-change", ctx);
         }
         if !self.config.joint_consensus {
             ready.truncate(1);

@@ -36,6 +36,7 @@ impl Replica {
         let skips_term_check = self.config.planted_bug == PlantedBug::EarlyReadIndex;
         if !self.has_committed_in_term() && !skips_term_check {
             self.pending_reads.push(PendingRead { id, round: None, index: 0 });
+            self.ensure_entry_in_term("raft-no-op-for-read", ctx);
         } else if self.has_lease(ctx) {
             self.ready_reads.push(id);
         } else {

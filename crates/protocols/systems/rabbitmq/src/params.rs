@@ -170,6 +170,7 @@ pub(super) fn raft_config() -> RaftConfig {
         pre_vote: true,
         check_quorum: false,
         has_sticky_leader: false,
+        starts_term_with_no_op: true,
         lease: 0,
         joint_consensus: false,
         // `AER_CHUNK_SIZE`.

@@ -1,5 +1,10 @@
 why-raft-rule = Ein Leader ordnet alle Schreibzugriffe und committet jeden, sobald eine Mehrheit ihn auf der Platte hat.
     .rule = Ein Follower startet eine Wahl, wenn er für einen zufälligen Election-Timeout von mindestens { $value } keinen Heartbeat hört.
+why-raft-earlier-terms = { $node } kann { $count ->
+    [one] einen Eintrag aus einem früheren Term
+   *[other] { $count } Einträge aus früheren Terms
+ } erst committen, wenn er einen aus Term { $term } hat.
+    .rule = Ein Leader zählt Kopien nur für Einträge seines eigenen Terms. Ohne No-op warten ältere Einträge auf die nächste Anfrage.
 why-raft-lost-disks = Raft setzt voraus, dass ein Server behält, was er auf die Platte geschrieben hat.
     .rule = Ohne seine Platte vergisst ein Server Stimmen und Einträge. So kann er einen Leader mitwählen, dem ein committeter Eintrag fehlt.
 why-raft-local-reads = Der Leader beantwortet Lesezugriffe aus seinem eigenen Zustand, ohne die anderen Server zu fragen.
@@ -24,6 +29,8 @@ tradeoff-raft-pre-vote =
 tradeoff-raft-check-quorum =
     .on = Ein Leader tritt auch zurück, wenn die Antworten seiner Follower nur verspätet sind.
     .off = Ein abgeschnittener Leader tritt nicht mehr zurück, also warten seine Clients weiter auf ihn.
+tradeoff-raft-no-op =
+    .on = Jede Wahl fügt dem Log einen Eintrag hinzu.
 tradeoff-raft-reads =
     .read_index = Jeder Lesezugriff wartet auf eine Runde Heartbeats.
     .log = Jeder Lesezugriff ist ein Log-Eintrag und kostet so viel wie ein Schreibzugriff.

@@ -2,6 +2,7 @@
 
 use netsplit_parts::narration::{NarrationContext, Narrator, Reason};
 use netsplit_parts::raft::narration::{RaftSettings, decide, waits};
+use netsplit_parts::raft::{Replica, Role};
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::view::Text;
 
@@ -17,7 +18,11 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let servers = context.servers::<Server>();
     // A twin has its original's id.
     let originals = servers.iter().filter(|(node, server)| server.replica.me().0 == *node);
-    reasons.extend(waits(originals.map(|(_, server)| &server.replica), context, &SETTINGS));
+    let replicas = originals.map(|(_, server)| &server.replica);
+    reasons.extend(waits(replicas.clone(), context, &SETTINGS));
+    let running = replicas.filter(|replica| context.is_running(replica.me().0));
+    let leader = running.filter(|replica| replica.role == Role::Leader).max_by_key(|replica| replica.term);
+    reasons.extend(leader.and_then(entries_of_earlier_terms));
     let rule = Reason::standing_rule(Text::new("why-raft-rule")).setting("election_min");
     let rule = rule.vary_together(["election_min", "election_max", "heartbeat"]).vary("heartbeat");
     reasons.push(rule.vary("reads").among(["read_index"]));
@@ -29,4 +34,13 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     };
     let risk = Reason::risk(Aspect::Consistency, Text::new(id)).explains(&["linearizable", "fresh_reads"]);
     reasons.push(risk.adjustable("reads").among(["read_index", "log"]));
+}
+
+/// Describes the entries that a leader without a no-op cannot commit.
+fn entries_of_earlier_terms(leader: &Replica) -> Option<Reason> {
+    let count = leader.log.last_index().saturating_sub(leader.commit);
+    (leader.lacks_entry_in_term() && count > 0).then(|| {
+        let wait = Reason::degrading(Text::new("why-raft-earlier-terms")).by([leader.me().0]);
+        wait.with("count", count).with("term", leader.term).adjustable("no_op")
+    })
 }

@@ -20,6 +20,7 @@ parameters! {
         pre_vote: bool = switch(false).in_group("elections"),
         check_quorum: bool = switch(false).in_group("elections"),
         refuse_votes: bool = switch(false).in_group("elections"),
+        no_op: bool = switch(true).in_group("elections"),
         reads: Reads = Reads::OPTION,
         drift: f64 = real(1000.0, 0.0, 500_000.0).in_group("reads"),
         max_entries: u64 = count(64, 1, 1024).in_group("log"),
@@ -71,6 +72,7 @@ impl Config {
             pre_vote: self.pre_vote,
             check_quorum: self.check_quorum,
             has_sticky_leader: self.refuse_votes,
+            starts_term_with_no_op: self.no_op,
             lease: if self.reads == Reads::Lease { lease } else { 0 },
             joint_consensus: self.membership == Membership::Joint,
             max_entries: self.max_entries as usize,
@@ -90,7 +92,11 @@ impl Config {
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     let linearizable = match config.reads {
-        Reads::LeaderLocal => Promise { promised: false, sentence: "linearizable-local", ..LINEARIZABLE },
+        Reads::LeaderLocal => {
+            let sentence =
+                if config.no_op { "linearizable-local" } else { "linearizable-local-without-no-op" };
+            Promise { promised: false, sentence, ..LINEARIZABLE }
+        }
         Reads::Lease => {
             Promise { assuming: &[Condition::NoDiskLost, Condition::DriftBounded], ..LINEARIZABLE }
         }

@@ -7,3 +7,4 @@ mod random_schedules;
 mod scripts;
 mod stories;
 mod timing;
+mod without_no_op;

@@ -159,6 +159,7 @@ impl Case {
             pre_vote: words.has("pre_vote"),
             check_quorum: words.has("check_quorum"),
             has_sticky_leader: words.has("refuse_votes"),
+            starts_term_with_no_op: true,
             lease: if lease { span("election", 100) } else { 0 },
             joint_consensus: words.has("joint"),
             max_entries: words.value("max_entries").map_or(64, |text| text.parse().expect("entries")),

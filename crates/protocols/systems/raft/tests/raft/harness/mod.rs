@@ -45,13 +45,14 @@ pub struct Variant {
 #[derive(Clone, Copy)]
 pub enum Setting {
     On,
+    Off,
     Int(i64),
     Real(f64),
     Duration(Nanos),
     Choice(&'static str),
 }
 
-use Setting::{Choice, Duration, Int, On, Real};
+use Setting::{Choice, Duration, Int, Off, On, Real};
 
 /// The algorithm of figure 2 in the Raft paper, and its extensions.
 pub const VARIANTS: &[Variant] = &[
@@ -144,6 +145,7 @@ pub fn set(settings: &mut Settings, id: &str, value: Setting) {
     };
     let value = match value {
         On => Value::Bool(true),
+        Off => Value::Bool(false),
         Int(value) => Value::Int(value),
         Real(value) => Value::Real(value),
         Duration(value) => Value::Duration(value),
