@@ -1,4 +1,4 @@
-//! The names of these settings in PostgreSQL and MySQL.
+//! The names of these settings in PostgreSQL, MySQL and their failover tools.
 
 use netsplit_sim::declare::Value;
 
@@ -55,6 +55,9 @@ pub(super) const ALIASES: &[Alias] = &[
     ]),
     alias("wal_sender_timeout", "wal_sender_timeout").unit("ms"),
     alias("wal_writer_delay", "wal_writer_delay").unit("ms"),
+    // In Patroni, 0 allows no lag at all.
+    alias("maximum_lag_on_failover", "max_lag").nonzero(),
+    alias("FailMasterPromotionOnLagMinutes", "max_lag_time").unit("m"),
     alias("rpl_semi_sync_source_enabled", "replication").values(SEMI_SYNC_ENABLED),
     alias("rpl_semi_sync_source_timeout", "fallback").unit("ms").nonzero(),
     alias("rpl_semi_sync_source_wait_for_replica_count", "confirmations"),

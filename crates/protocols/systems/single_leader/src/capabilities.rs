@@ -26,7 +26,7 @@ pub(crate) static VOCABULARY: Vocabulary = Vocabulary::EMPTY
 /// several parameter ids, or several values, separated by spaces.
 const IGNORED_PARAMS: &[Rule] = &[
     (
-        "confirmations standbys wal_sender_timeout successor apply",
+        "confirmations standbys wal_sender_timeout successor max_lag max_lag_time apply",
         Because("design-ignored-one-node", Fact::OneNode),
     ),
     ("product", Because("design-ignored-only-names", Fact::Always)),
@@ -38,6 +38,7 @@ const IGNORED_PARAMS: &[Rule] = &[
     ),
     ("confirmations standbys wal_sender_timeout commit cancel_on_timeout", Is("replication", "asynchronous")),
     ("fallback", Is("replication", "asynchronous synchronous")),
+    ("max_lag max_lag_time", Is("failover", "by_hand")),
     ("wal_sender_timeout", Is("standbys", "any")),
     ("wal_writer_delay", Is("own_disk", "true")),
 ];

@@ -1,8 +1,6 @@
 //! Failover: automatic after the leader times out, or manual by an operator. Each new leader starts a higher *epoch*, by which the
 //! servers tell it from its predecessors.
 
-use std::cmp::Reverse;
-
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
@@ -59,6 +57,7 @@ impl Server {
         let is_classic = self.rules.is_classic;
         self.leader = Some(self.me);
         (self.was_leader, self.waits_for_followers, self.poll) = (true, true, None);
+        self.excess_lag = None;
         self.durable = self.log.len() as u64;
         let next = self.durable + 1;
         let follower = Follower {
@@ -118,7 +117,14 @@ impl Server {
 
     pub(super) fn log_status(&self) -> LogStatus {
         let last_epoch = self.log.iter().next_back().map_or(0, |entry| entry.epoch);
-        LogStatus { epoch: self.epoch, last: last_epoch, length: self.log.len() as u64, leads: self.leads() }
+        LogStatus {
+            epoch: self.epoch,
+            last: last_epoch,
+            length: self.log.len() as u64,
+            leads: self.leads(),
+            leader_position: self.leader_position,
+            is_lagging: self.excess_lag.is_some(),
+        }
     }
 
     /// Polls all other servers for their log positions.
@@ -148,6 +154,7 @@ impl Server {
         is_manual: bool,
         ctx: &mut Ctx<'_, Self>,
     ) {
+        self.learn_leader_position(peer_status.leader_position);
         if self.rules.claims_epoch && peer_status.epoch > self.epoch {
             // From now on this server acknowledges nothing to the old primary, even after a restart.
             self.step_down_for_epoch(peer_status.epoch, ctx);
@@ -172,6 +179,7 @@ impl Server {
         peer_status: LogStatus,
         ctx: &mut Ctx<'_, Self>,
     ) {
+        self.learn_leader_position(peer_status.leader_position);
         let Some(poll) = &mut self.poll else { return };
         if poll.round == Round::Claim && peer_status.epoch != self.epoch {
             return;
@@ -207,8 +215,9 @@ impl Server {
         }
     }
 
-    /// Whether no other server leads, a quorum has answered, and no answer shows a more advanced log.
-    fn has_won_poll(&self, answers: &Map<u32, LogStatus>, ctx: &mut Ctx<'_, Self>) -> bool {
+    /// Whether no other server leads, a quorum has answered, its lag is within the limits, and no answer shows a more
+    /// advanced log.
+    fn has_won_poll(&mut self, answers: &Map<u32, LogStatus>, ctx: &mut Ctx<'_, Self>) -> bool {
         if answers.values().any(|other| other.leads && other.epoch >= self.epoch) {
             return false;
         }
@@ -219,11 +228,14 @@ impl Server {
             });
             return false;
         }
-        let rank = |node: u32, log_status: &LogStatus| (log_status.last, log_status.length, Reverse(node));
-        let best = answers.iter().map(|(node, other)| rank(*node, other)).max();
-        let more_advanced = best.filter(|best| *best > rank(self.me.0, &self.log_status()));
-        if let Some((.., Reverse(node))) = more_advanced {
-            ctx.note(|| Text::new("sl-stands-back").with("node", NodeId(node)));
+        if !self.passes_lag_check(ctx) {
+            return false;
+        }
+        let others = answers.iter().map(|(node, other)| (NodeId(*node), other));
+        let best = others.max_by_key(|(node, other)| other.rank(*node));
+        let more_advanced = best.filter(|(node, other)| other.rank(*node) > self.log_status().rank(self.me));
+        if let Some((node, _)) = more_advanced {
+            ctx.note(|| Text::new("sl-stands-back").with("node", node));
         }
         more_advanced.is_none()
     }
@@ -253,6 +265,16 @@ impl Server {
         self.rules.successor == Successor::Any && !self.was_leader
     }
 
+    /// Takes over without a poll. A server that lags too far instead tells the next ones in line how far the leader had got.
+    fn take_turn(&mut self, ctx: &mut Ctx<'_, Self>) {
+        if self.passes_lag_check(ctx) {
+            return self.promote(ctx);
+        }
+        self.last_leader_contact = ctx.elapsed();
+        let status = Envelope::Server(ReplicationMessage::PositionResponse(self.log_status()));
+        ctx.send_all(self.peers.iter().copied(), &status);
+    }
+
     /// The periodic check: drops expired reads, ends an overdue poll, and starts a failover if the leader is
     /// silent.
     pub(super) fn check_leader(&mut self, ctx: &mut Ctx<'_, Self>) {
@@ -267,7 +289,7 @@ impl Server {
             Some(_) => {}
             None if skips_poll && self.rules.auto_failover && silence >= self.takeover_delay() => {
                 ctx.note(|| timed_out(self.takeover_delay()));
-                self.promote(ctx);
+                self.take_turn(ctx);
             }
             None if !skips_poll
                 && (self.rules.auto_failover || self.was_leader)

@@ -7,7 +7,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 use super::leader::MAX_BATCH;
-use super::message::{AppendPosition, Entry, ReplicationMessage};
+use super::message::{AppendPosition, Entry, LeaderPosition, ReplicationMessage};
 use super::server::{AfterSync, Server, parse_session_token};
 use super::{Confirm, Fencing, PlantedBug, Reads};
 use netsplit_parts::client::Request;
@@ -41,6 +41,9 @@ impl Server {
             self.follow(from, position.epoch, ctx);
         }
         self.append_entries(from, position, entries, ctx);
+        if self.matched >= position.total {
+            self.record_caught_up(position.sent_at, ctx);
+        }
     }
 
     fn follow(&mut self, leader: NodeId, epoch: u64, ctx: &mut Ctx<'_, Self>) {
@@ -64,6 +67,8 @@ impl Server {
         ctx: &mut Ctx<'_, Self>,
     ) {
         let AppendPosition { after, after_epoch, total, .. } = position;
+        self.learn_leader_position(LeaderPosition { epoch: position.epoch, length: total });
+        self.excess_lag = None;
         self.last_leader_contact = ctx.elapsed();
         self.last_heartbeat.0 = ctx.elapsed();
         if !self.rules.is_classic {

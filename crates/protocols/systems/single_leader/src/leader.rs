@@ -8,7 +8,7 @@ use netsplit_sim::small;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
-use super::message::{AppendPosition, Entry, ReplicationMessage};
+use super::message::{AppendPosition, Entry, LeaderPosition, ReplicationMessage};
 use super::server::{AfterSync, Follower, Server, Timer, parse_session_token, reply, session_token};
 use super::{Fencing, FullDisk, PlantedBug, Reads};
 use netsplit_parts::client::{Answer, Request};
@@ -20,11 +20,12 @@ pub(super) const MAX_BATCH: usize = 64;
 impl Server {
     pub(super) fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let op = request.operation;
+        let (epoch, length) = parse_session_token(request.session);
+        self.learn_leader_position(LeaderPosition { epoch, length });
         let is_read = matches!(op.function, Function::Read | Function::Call);
         if is_read && self.rules.reads != Reads::Leader {
             return self.serve_follower_read(request, ctx);
         }
-        let (epoch, _) = parse_session_token(request.session);
         if self.rules.fencing == Fencing::Clients && epoch > self.epoch {
             self.step_down_for_epoch(epoch, ctx);
         }
@@ -167,6 +168,7 @@ impl Server {
             self.replicate(peer, ctx);
         }
         self.drop_silent_followers(ctx);
+        self.record_caught_up(ctx.clock(), ctx);
         ctx.set_timer(self.rules.heartbeat, Timer::Heartbeat(self.epoch));
     }
 
@@ -216,7 +218,13 @@ impl Server {
         let entries: Arc<[Entry]> = self.log.slice(from, end).into();
         follower.next = end as u64 + 1;
         let after_epoch = if from == 0 { 0 } else { self.log.get(from - 1).map_or(0, |entry| entry.epoch) };
-        let position = AppendPosition { epoch: self.epoch, after: from as u64, after_epoch, total };
+        let position = AppendPosition {
+            epoch: self.epoch,
+            after: from as u64,
+            after_epoch,
+            total,
+            sent_at: ctx.clock(),
+        };
         let message = if entries.is_empty() {
             ReplicationMessage::Heartbeat(position)
         } else {

@@ -11,6 +11,7 @@
 //!   must answer, and enough of them that one has every confirmed write. The most advanced one leads in a new epoch. A follower
 //!   cancels its poll if it hears from the leader, as repmgr does. The poll is not a vote, so an unlucky partition can leave two
 //!   leaders. The higher epoch wins. Without fencing, an operator has to demote the other leader.
+//! - **A limit on lag** (`max_lag`, `max_lag_time`) keeps a follower that is too far behind from taking over on its own (`lag`).
 //! - **Manual failover.** A promotion always succeeds. A leader that can be reached steps down first. An operator can also demote
 //!   the leader.
 //! - **The old leader** comes back in its old epoch. Once it learns of the new one, it discards the writes that the new leader lacks.
@@ -22,6 +23,7 @@ mod capabilities;
 mod classic;
 mod failover;
 mod follower;
+mod lag;
 mod leader;
 mod message;
 mod narration;
@@ -124,6 +126,8 @@ parameters! {
         patience: Nanos = duration(3 * SECOND, MILLISECOND, 3600 * SECOND).in_group("failover"),
         heartbeat: Nanos = duration(500 * MILLISECOND, MILLISECOND, 60 * SECOND).in_group("failover"),
         successor: Successor = Successor::OPTION.in_group("failover"),
+        max_lag: u64 = count(0, 0, 1 << 30).in_group("failover"),
+        max_lag_time: Nanos = duration(0, 0, 86_400 * SECOND).in_group("failover"),
         fencing: Fencing = Fencing::OPTION.in_group("failover"),
         reads: Reads = Reads::OPTION.in_group("reads"),
         apply: Nanos = duration(0, 0, 60 * SECOND).in_group("reads"),

@@ -1,10 +1,12 @@
 //! The messages between servers, and the data on their disks.
 
+use std::cmp::Reverse;
 use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::history::Operation;
 use netsplit_sim::node::{Message, NodeId, Storage};
+use netsplit_sim::time::Nanos;
 
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::messages;
@@ -35,6 +37,15 @@ pub struct AppendPosition {
     pub(crate) after_epoch: u64,
     /// The total number of entries that the leader can replicate.
     pub(crate) total: u64,
+    /// The leader's clock when it sent the message.
+    pub(crate) sent_at: Nanos,
+}
+
+/// A length that the log of an epoch's leader has reached.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct LeaderPosition {
+    pub(crate) epoch: u64,
+    pub(crate) length: u64,
 }
 
 /// A server's epoch and log position.
@@ -47,6 +58,10 @@ pub struct LogStatus {
     pub(crate) length: u64,
     /// Whether it believes that it is the leader.
     pub(crate) leads: bool,
+    /// The furthest that it knows a leader to have got.
+    pub(crate) leader_position: LeaderPosition,
+    /// Whether its lag has kept it from taking over.
+    pub(crate) is_lagging: bool,
 }
 
 messages! {
@@ -76,6 +91,11 @@ messages! {
 }
 
 impl LogStatus {
+    /// Orders the candidates for a failover, with the best one last. `node` is the server that has this status.
+    pub(crate) fn rank(&self, node: NodeId) -> impl Ord + use<> {
+        (self.last, self.length, !self.is_lagging, Reverse(node))
+    }
+
     fn digest_fields(&self) -> [u64; 4] {
         [self.epoch, self.last, self.length, u64::from(self.leads)]
     }
@@ -121,24 +141,30 @@ pub struct Disk {
     /// Whether the server was the leader in that epoch.
     pub(super) was_leader: bool,
     pub(super) log: Chunked<Entry>,
+    /// The last time, by the leader's clock, at which this log had all of the leader's entries.
+    pub(super) caught_up_at: Nanos,
 }
 
-/// A disk write: sets the epoch and the leader flag, truncates the log to `keep` entries, and appends
-/// `entries`.
+/// A disk write.
 #[derive(Clone, Debug)]
-pub struct Write {
-    pub(super) epoch: u64,
-    pub(super) was_leader: bool,
-    pub(super) keep: u64,
-    pub(super) entries: Vec<Entry>,
+pub enum Write {
+    /// Sets the epoch and the leader flag, truncates the log to `keep` entries, and appends `entries`.
+    Log { epoch: u64, was_leader: bool, keep: u64, entries: Vec<Entry> },
+    /// Sets the time at which the log was last complete.
+    CaughtUp(Nanos),
 }
 
 impl Storage for Disk {
     const COUNTS_WHILE_DOWN: bool = true;
     type Write = Write;
     fn apply(&mut self, write: Write) {
-        (self.epoch, self.was_leader) = (write.epoch, write.was_leader);
-        self.log.truncate(write.keep as usize);
-        self.log.extend(&write.entries);
+        match write {
+            Write::Log { epoch, was_leader, keep, entries } => {
+                (self.epoch, self.was_leader) = (epoch, was_leader);
+                self.log.truncate(keep as usize);
+                self.log.extend(&entries);
+            }
+            Write::CaughtUp(time) => self.caught_up_at = time,
+        }
     }
 }

@@ -41,6 +41,10 @@ pub(crate) struct Rules {
     pub(super) failover_timeout: Nanos,
     pub(super) auto_failover: bool,
     pub(super) successor: Successor,
+    /// A follower that lacks more of the leader's log does not take over on its own.
+    pub(super) max_lag_bytes: Option<u64>,
+    /// Nor does a follower that was last up to date this long ago.
+    pub(super) max_lag_time: Option<Nanos>,
     pub(super) fencing: Fencing,
     pub(super) reads: Reads,
     /// The time that a follower needs to apply one write (ns).
@@ -77,6 +81,8 @@ impl Rules {
             failover_timeout: config.patience,
             auto_failover: config.failover == super::Failover::Timeout,
             successor: config.successor,
+            max_lag_bytes: (config.max_lag > 0).then_some(config.max_lag),
+            max_lag_time: (config.max_lag_time > 0).then_some(config.max_lag_time),
             fencing: config.fencing,
             reads: config.reads,
             apply_time: config.apply,
@@ -110,6 +116,8 @@ impl Rules {
             failover_timeout: config.failover,
             auto_failover: true,
             successor: if synchronous { Successor::MostAdvanced } else { Successor::Any },
+            max_lag_bytes: None,
+            max_lag_time: None,
             fencing: Fencing::Followers,
             reads: Reads::Leader,
             apply_time: 0,

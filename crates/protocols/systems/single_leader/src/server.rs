@@ -10,7 +10,8 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::failover::Poll;
-use super::message::{Disk, Entry, ReplicationMessage};
+use super::lag::ExcessLag;
+use super::message::{Disk, Entry, LeaderPosition, ReplicationMessage};
 use super::rules::Rules;
 use super::scene::Discarded;
 use super::{Confirm, Fencing, view};
@@ -119,6 +120,12 @@ pub struct Server {
     pub(super) poll: Option<Poll>,
     applying: bool,
     pub(super) last_leader_contact: Nanos,
+    /// The furthest that it knows a leader to have got.
+    pub(super) leader_position: LeaderPosition,
+    /// The last time, by the leader's clock, at which it had the leader's whole log. It is kept only with a `max_lag_time`.
+    pub(super) caught_up_at: Nanos,
+    /// The lag that has kept it from taking over, until it hears from a leader again.
+    pub(super) excess_lag: Option<ExcessLag>,
     /// The number of acknowledged writes that this server has discarded.
     pub lost: u64,
     pub(super) last_loss: Option<Loss>,
@@ -173,6 +180,9 @@ impl Server {
             poll: None,
             applying: false,
             last_leader_contact: 0,
+            leader_position: LeaderPosition::default(),
+            caught_up_at: 0,
+            excess_lag: None,
             lost: 0,
             last_loss: None,
             discarded_after_read: 0,
@@ -368,6 +378,7 @@ impl Node for Server {
         self.epoch = disk.epoch;
         self.was_leader = disk.was_leader && !self.rules.is_classic;
         self.log = disk.log.clone();
+        self.caught_up_at = disk.caught_up_at;
         self.last_acknowledged.0 = self.last_acknowledged.0.min(self.log.len() as u64);
         self.written = self.log.len() as u64;
         self.applied = 0;

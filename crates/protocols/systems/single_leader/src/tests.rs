@@ -74,7 +74,7 @@ fn a_leader_falls_back_and_waits_again_once_a_follower_has_the_last_write() {
 
 #[test]
 fn an_old_leader_steps_down_only_with_fencing() {
-    let newer = AppendPosition { epoch: 2, after: 0, after_epoch: 0, total: 0 };
+    let newer = AppendPosition { epoch: 2, after: 0, after_epoch: 0, total: 0, sent_at: 0 };
     for (fencing, stops) in [("followers", true), ("none", false)] {
         let mut bench = leader(&[("fencing", choice(fencing))]);
         bench.sync();

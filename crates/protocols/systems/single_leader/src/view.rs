@@ -10,6 +10,7 @@ use netsplit_sim::view::{
     Body, Cell, ClusterView, Detail, Item, Mark, NodeView, Remedy, StoredData, Text, UnsafeWrites, localized,
 };
 
+use super::lag::blocked_successor;
 use super::server::{Loss, Server};
 use super::{Fencing, Successor};
 use netsplit_parts::client::Client;
@@ -206,10 +207,12 @@ fn promotion(servers: &[(usize, &Server)], up: &[bool]) -> Option<Remedy> {
     if running().any(|server| server.leads() && server.epoch == epoch || promoting(server)) {
         return None;
     }
-    let best = running().filter(|server| !server.leads()).max_by_key(|server| {
-        let log_status = server.log_status();
-        (log_status.last, log_status.length, Reverse(server.me))
-    })?;
+    let followers = running().filter(|server| !server.leads());
+    if let Some((best, _)) = blocked_successor(followers.clone()) {
+        let text = Text::new("sl-remedy-lag").with("node", best.me);
+        return Some(Remedy { text, action: "promote", node: Some(best.me.0) });
+    }
+    let best = followers.max_by_key(|server| server.log_status().rank(server.me))?;
     let (rules, has_quorum) = (&best.rules, best.is_quorum(running().count()));
     let recovers = if rules.auto_failover {
         has_quorum || rules.successor == Successor::Any

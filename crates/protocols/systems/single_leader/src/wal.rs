@@ -11,8 +11,10 @@ use super::FullDisk;
 use super::message::{Entry, Write};
 use super::server::{AfterSync, Server, Timer};
 
-/// Commits in one 8 kB page of WAL, at 128 bytes each.
-const COMMITS_PER_PAGE: u64 = 64;
+/// The size of one commit in the log.
+pub(super) const COMMIT_BYTES: u64 = 128;
+/// Commits in one 8 kB page of WAL.
+const COMMITS_PER_PAGE: u64 = 8192 / COMMIT_BYTES;
 /// MySQL checks this often whether a full disk has room again (ns).
 const FULL_DISK_RETRY: Nanos = 60 * SECOND;
 /// A supervisor restarts a server this long after it panicked (ns).
@@ -32,7 +34,7 @@ impl Server {
         let mut to_write =
             if from < keep { self.log.slice(from as usize, keep as usize) } else { Vec::new() };
         to_write.extend(entries);
-        let write = Write { epoch: self.epoch, was_leader: self.leads(), keep: from, entries: to_write };
+        let write = Write::Log { epoch: self.epoch, was_leader: self.leads(), keep: from, entries: to_write };
         if ctx.write(write).is_err() {
             self.panic_if_full(ctx);
             return false;

@@ -4,6 +4,7 @@ use netsplit_parts::narration::Reason;
 use netsplit_sim::view::{Arg, Text};
 
 use super::{Snapshot, adjustable};
+use crate::lag::blocked_successor;
 use crate::{Fencing, Server};
 
 impl Snapshot<'_, '_> {
@@ -11,9 +12,10 @@ impl Snapshot<'_, '_> {
     pub(super) fn failover(&self, leader: Option<&Server>) -> Option<Reason> {
         let hears_leader = |server: &Server| leader.is_some_and(|leader| self.hears(server, leader));
         let orphans = self.running().filter(|server| !server.leads() && !hears_leader(server));
-        let candidates: Vec<&Server> = orphans.filter(|server| self.can_take_over(server)).collect();
+        let candidates: Vec<&Server> = orphans.clone().filter(|server| self.can_take_over(server)).collect();
         let is_serving = leader.is_some_and(|leader| self.has_clients(leader));
-        if let Some(wait) = self.poll(&candidates).or_else(|| self.silence(&candidates)) {
+        let wait = excess_lag(orphans).or_else(|| self.poll(&candidates));
+        if let Some(wait) = wait.or_else(|| self.silence(&candidates)) {
             return Some(if is_serving { wait.at_most_degrading() } else { wait });
         }
         let mut followers = self.running().filter(|server| !server.leads() && self.has_clients(server));
@@ -96,4 +98,15 @@ impl Snapshot<'_, '_> {
             .tally(self.reachable(server) as u64, quorum as u64)
             .with("total", total as u64)
     }
+}
+
+/// Says that these leaderless servers lag too far to take over, unless an operator is promoting one.
+fn excess_lag<'a>(servers: impl Iterator<Item = &'a Server> + Clone) -> Option<Reason> {
+    let is_promoted = |server: &Server| server.poll.as_ref().is_some_and(|poll| poll.is_manual);
+    if servers.clone().any(is_promoted) {
+        return None;
+    }
+    let (best, lag) = blocked_successor(servers)?;
+    let text = lag.text("why-single-leader-lags-bytes", "why-single-leader-lags-time");
+    Some(Reason::blocking(text).by([best.me.0]).adjustable(lag.setting()))
 }

@@ -149,6 +149,8 @@ fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
             Reason::decision(Decision::Detect).adjustable(if is_classic { "failover" } else { "patience" })
         }
         "sl-too-few" => Reason::decision(Decision::Refuse),
+        "sl-lags-bytes" => decision(Decision::Refuse, "max_lag"),
+        "sl-lags-time" => decision(Decision::Refuse, "max_lag_time"),
         "sl-steps-down" | "sl-gives-way" => decision(Decision::Detect, "fencing"),
         "sl-lost-write" | "sl-lost-read" => Reason::decision(Decision::Discard),
         "sl-falls-back" => decision(Decision::Discard, "fallback"),
