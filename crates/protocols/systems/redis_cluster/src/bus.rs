@@ -1,6 +1,9 @@
 //! The cluster bus. Nodes ping each other and gossip to detect failures (PFAIL, then FAIL) and to spread slot
 //! ownership. PFAIL is one node's suspicion, and FAIL is the verdict of a majority of the masters. If two masters claim a slot,
 //! the higher config epoch wins.
+//!
+//! A node learns a master's slots only from that shard's own messages. It therefore pings each node as soon as it connects, which is
+//! in the first `clusterCron` after it has heard of that node or has restarted (`clusterLinkConnectHandler`).
 
 use std::sync::Arc;
 
@@ -54,7 +57,7 @@ impl Server {
         let now = ctx.elapsed();
         let message = Redis::Ping(self.header(), self.build_gossip(to, ctx));
         if let Some(peer) = self.peers.get_mut(&to) {
-            peer.last_ping = now;
+            (peer.has_link, peer.last_ping) = (true, now);
             peer.ping_sent.get_or_insert(now);
         }
         self.send_on_bus(to, message, ctx);
@@ -90,7 +93,7 @@ impl Server {
         for node in self.peers.keys().copied().collect::<Vec<_>>() {
             let Some(peer) = self.peers.get_mut(&node) else { continue };
             let Some(ping_sent) = peer.ping_sent else {
-                if now.saturating_sub(peer.pong_received) > timeout / 2 {
+                if !peer.has_link || now.saturating_sub(peer.pong_received) > timeout / 2 {
                     self.ping(node, ctx);
                 }
                 continue;

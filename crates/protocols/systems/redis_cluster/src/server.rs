@@ -50,6 +50,8 @@ pub(crate) struct Peer {
     pub(super) state: State,
     /// The time at which it was marked as FAIL.
     pub(super) failed_at: Nanos,
+    /// Whether this server has opened its own connection to it.
+    pub(super) has_link: bool,
     /// The time of the oldest unanswered PING.
     pub(super) ping_sent: Option<Nanos>,
     /// The time of the latest PING.
@@ -73,6 +75,7 @@ impl Peer {
             offset: 0,
             state: State::Reachable,
             failed_at: 0,
+            has_link: false,
             ping_sent: None,
             last_ping: 0,
             pong_received: now,
@@ -147,7 +150,7 @@ impl Server {
         let master = plan.master_of(id);
         let initial_peer = |node: u32| {
             let master = plan.master_of(node);
-            Peer::new(master, master.unwrap_or(node), u64::from(node) + 1, 0)
+            Peer { has_link: true, ..Peer::new(master, master.unwrap_or(node), u64::from(node) + 1, 0) }
         };
         let is_spare = id >= plan.first;
         let peers =
@@ -365,7 +368,7 @@ impl Node for Server {
         }
         if is_spare {
             ctx.notable(|| Text::new("redis-joins"));
-            self.peers.insert(0, Peer::new(None, 0, 0, 0));
+            self.peers.insert(0, Peer { has_link: true, ..Peer::new(None, 0, 0, 0) });
             self.send_on_bus(0, Redis::Meet(self.header(), Vec::new().into()), ctx);
         }
         ctx.set_timer(ctx.draw(CRON_PHASE, 0) % CRON_INTERVAL, Timer::Cron);

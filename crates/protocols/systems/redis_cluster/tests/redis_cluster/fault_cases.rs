@@ -60,6 +60,33 @@ fn errors_end_soon_after_a_failover_however_many_keys_there_are() {
 }
 
 #[test]
+fn a_new_master_knows_every_slot_before_it_gets_its_first() {
+    let document = json!({
+        "duration": "14s",
+        "system": {"algorithm": "redis_cluster", "nodes": 6, "params": {"slots_at_once": 2_048}},
+        "workload": {"clients": 4, "keys": 300, "think": "60ms"},
+        "actions": [{"at": "4s", "kind": "add_node", "node": "n7"}, {"at": "12s", "kind": "reshard", "node": "n7"}],
+    });
+    for seed in 1..=4 {
+        let experiment = documents::run_seed(&document, seed);
+        assert!(results::counter(&experiment, "redirects") > 0, "seed {seed}");
+        assert_eq!(results::errors(&experiment), 0, "seed {seed}");
+    }
+}
+
+#[test]
+fn a_restarted_master_learns_of_its_successor_before_it_accepts_writes() {
+    let experiment = documents::run(&json!({
+        "duration": "33s",
+        "system": {"algorithm": "redis_cluster", "nodes": 6},
+        "workload": {"clients": 1, "start": "1h"},
+        "faults": [{"at": "1s", "for": "29s", "kind": "crash", "node": "n1"}],
+    }));
+    let (at, _) = results::first_logged(&experiment, "n1", "replica of n4").expect("it steps down");
+    assert!(at < 30.2, "{at}");
+}
+
+#[test]
 fn one_moved_reply_updates_a_clients_whole_slot_map() {
     let experiment = documents::run(&json!({
         "duration": "8s",
