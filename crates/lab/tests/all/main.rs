@@ -69,6 +69,7 @@ mod story_subjects;
 mod sweeps;
 mod texts;
 mod thumbnails;
+mod timestamp_conflicts;
 mod true_explanations;
 mod verdict;
 mod violations;

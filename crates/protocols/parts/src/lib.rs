@@ -11,7 +11,7 @@
 //! | Describing a system | [`record`], [`declare`], [`operations`], [`aliases`], [`node_roles`], [`common_params`], [`elections`] |
 //! | Clients | [`workload`], [`client`], [`host`], [`names`], [`corpus`], [`connector`], [`proxy`], [`autoscaling`] |
 //! | Replicated logs and storage | [`raft`], [`paxos`], [`etcd`], [`store`], [`durable`] |
-//! | Sharding and anti-entropy | [`hashing`], [`keyhash`], [`placement`], [`maglev`], [`shard_map`], [`merkle`] |
+//! | Sharding and anti-entropy | [`hashing`], [`keyhash`], [`placement`], [`maglev`], [`shard_map`], [`merkle`], [`overwrites`] |
 //! | Time | [`truetime`], [`deadlines`], [`stability`], [`rate`] |
 //! | Textbook algorithms over reliable links | [`process`] |
 //! | Boards | [`log_board`], [`latency_board`] |
@@ -258,6 +258,7 @@ pub mod narration;
 pub mod node_params;
 pub mod node_roles;
 pub mod operations;
+pub mod overwrites;
 pub mod paxos;
 pub mod placement;
 pub mod process;

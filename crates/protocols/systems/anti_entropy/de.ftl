@@ -12,7 +12,8 @@ anti-entropy-lww-param-broken =
     .last_arrival = Letzte Ankunft gewinnt
 anti-entropy-lww-series-divergent-keys = Abweichende Schlüssel
 anti-entropy-lww-series-stale-copies = Veraltete Kopien
-anti-entropy-lww-series-discarded = Bei Ankunft verworfene Writes
+anti-entropy-lww-series-discarded = Von früheren verdrängte Writes
+anti-entropy-lww-series-dropped = Durch Konflikte verlorene Writes
 anti-entropy-lww-lane-agreement = Einigkeit
 anti-entropy-lww-promise-eventual = Alle Knoten konvergieren irgendwann.
 anti-entropy-lww-promise-linearizable = Gelesene Werte können veraltet sein, und ein bestätigter Schreibzugriff kann gegen einen mit höherem Zeitstempel verlieren.
@@ -20,6 +21,7 @@ anti-entropy-lww-promise-available = Auch wenn die Replikate voneinander getrenn
 
 role-replica = Replikat
 lww-discards = bestätigt den Schreibzugriff von { $client } auf Schlüssel { $key }, verwirft ihn aber, weil seine Uhr { $clock } zeigt und der gespeicherte Zeitstempel { $kept } ist
+lww-overwritten = ersetzt seinen Schreibzugriff auf { $key } mit Zeitstempel { $clock } durch einen früheren von { $peer } mit Zeitstempel { $kept }
 anti-entropy-repaired = erhält { $count ->
         [one] { $count } neueren Wert
        *[other] { $count } neuere Werte

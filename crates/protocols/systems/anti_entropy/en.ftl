@@ -12,7 +12,8 @@ anti-entropy-lww-param-broken =
     .last_arrival = Last arrival wins
 anti-entropy-lww-series-divergent-keys = Keys that differ
 anti-entropy-lww-series-stale-copies = Stale copies
-anti-entropy-lww-series-discarded = Writes discarded on arrival
+anti-entropy-lww-series-discarded = Writes lost to earlier ones
+anti-entropy-lww-series-dropped = Writes lost to conflicts
 anti-entropy-lww-lane-agreement = Agreement
 anti-entropy-lww-promise-eventual = All nodes eventually converge.
 anti-entropy-lww-promise-linearizable = Reads may be stale, and an acknowledged write may be discarded in favor of one with a higher timestamp.
@@ -20,6 +21,7 @@ anti-entropy-lww-promise-available = Even if the replicas are partitioned from e
 
 role-replica = Replica
 lww-discards = acknowledges but discards { $client }'s write to key { $key }, because its clock reads { $clock } and the stored timestamp is { $kept }
+lww-overwritten = replaces its own write to { $key }, stamped { $clock }, with an earlier write at { $peer } that is stamped { $kept }
 anti-entropy-repaired = receives { $count ->
         [one] { $count } newer value
        *[other] { $count } newer values

@@ -12,7 +12,8 @@ anti-entropy-lww-param-broken =
     .last_arrival = Gana la última en llegar
 anti-entropy-lww-series-divergent-keys = Claves divergentes
 anti-entropy-lww-series-stale-copies = Copias obsoletas
-anti-entropy-lww-series-discarded = Escrituras descartadas al llegar
+anti-entropy-lww-series-discarded = Escrituras perdidas ante otras anteriores
+anti-entropy-lww-series-dropped = Escrituras perdidas por conflictos
 anti-entropy-lww-lane-agreement = Acuerdo
 anti-entropy-lww-promise-eventual = Todos los nodos acaban convergiendo.
 anti-entropy-lww-promise-linearizable = Las lecturas pueden estar obsoletas y una escritura confirmada puede perder frente a otra con marca de tiempo mayor.
@@ -20,6 +21,7 @@ anti-entropy-lww-promise-available = Aunque las réplicas estén aisladas entre 
 
 role-replica = Réplica
 lww-discards = confirma pero descarta la escritura de { $client } en la clave { $key }, porque su reloj marca { $clock } y la marca guardada es { $kept }
+lww-overwritten = sustituye su escritura en { $key }, con marca { $clock }, por una anterior de { $peer } con marca { $kept }
 anti-entropy-repaired = recibe { $count ->
         [one] { $count } valor más reciente
        *[other] { $count } valores más recientes

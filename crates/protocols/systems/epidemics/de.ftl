@@ -55,6 +55,7 @@ epidemics-param-broken =
 epidemics-series-told = Erreichte Standorte (%)
 epidemics-series-spreading = Verbreitende Standorte (%)
 epidemics-series-copies = Gesendete Kopien pro Standort
+epidemics-series-dropped = Durch Konflikte verlorene Writes
 epidemics-lane-told = Erreicht (%)
 epidemics-lane-spreading = Verbreitend (%)
 epidemics-plot-missed = Verfehlte Standorte nach Traffic

@@ -55,6 +55,7 @@ epidemics-param-broken =
 epidemics-series-told = Sites reached (%)
 epidemics-series-spreading = Sites spreading (%)
 epidemics-series-copies = Copies sent per site
+epidemics-series-dropped = Writes lost to conflicts
 epidemics-lane-told = Reached (%)
 epidemics-lane-spreading = Spreading (%)
 epidemics-plot-missed = Sites missed versus traffic

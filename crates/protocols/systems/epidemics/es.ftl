@@ -55,6 +55,7 @@ epidemics-param-broken =
 epidemics-series-told = Sitios alcanzados (%)
 epidemics-series-spreading = Sitios que difunden (%)
 epidemics-series-copies = Copias enviadas por sitio
+epidemics-series-dropped = Escrituras perdidas por conflictos
 epidemics-lane-told = Alcanzados (%)
 epidemics-lane-spreading = Difundiendo (%)
 epidemics-plot-missed = Sitios omitidos según el tráfico

@@ -26,7 +26,7 @@ const FORMAT_VERSION: u32 = 1;
 /// same trace, and list the affected metrics in [`REDEFINED_METRICS`].
 pub(crate) const ANALYSIS_VERSION: u32 = 10;
 /// The metrics and groups of metrics that each analysis version has redefined, separated by spaces.
-const REDEFINED_METRICS: [(u32, &str); 4] = [
+const REDEFINED_METRICS: [(u32, &str); 5] = [
     (
         1,
         "latency_ms latency_from_intended_ms longest_write_outage_ms operations.unanswered lost_writes dropped",
@@ -38,6 +38,7 @@ const REDEFINED_METRICS: [(u32, &str); 4] = [
     ),
     (8, "dropped lost_writes"),
     (9, "faults_without_leader keys_moved lost_writes modulo_share moved_share"),
+    (10, "discarded dropped"),
 ];
 /// The longest line of a part file, and the largest result of a search. Each can contain a whole scenario.
 pub(crate) const MAX_RECORD_BYTES: usize = 4 * limits::DOCUMENT_BYTES;

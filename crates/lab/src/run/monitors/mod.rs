@@ -5,6 +5,7 @@
 
 pub(crate) mod loss_log;
 pub(crate) mod lost_writes;
+pub(crate) mod overtaken_writes;
 pub(crate) mod past_orders;
 pub(crate) mod survivors;
 pub(crate) mod unreachable_keys;

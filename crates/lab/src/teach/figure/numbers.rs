@@ -15,6 +15,7 @@ use crate::run::experiment::statistics::overall_latency;
 use crate::run::monitors::lost_writes::{
     DROPPED_WRITES_SERIES, LOST_WRITES_SERIES, count_if_cheap, values_for_picture,
 };
+use crate::run::monitors::overtaken_writes;
 use crate::run::roles::request_counts;
 
 /// The unit of a share, whose value is a fraction until it is shown.
@@ -69,7 +70,10 @@ fn largest_share(counts: &[u64]) -> Option<f64> {
 fn lost_writes(run: &Experiment) -> Option<f64> {
     match run.instance().algorithm().series.iter().position(|series| series.id == DROPPED_WRITES_SERIES) {
         Some(index) => CurrentValues::new(run).of_series(index),
-        None => Some(count_if_cheap(run).unwrap_or_else(|| values_for_picture(run).len() as u64) as f64),
+        None => {
+            let missing = count_if_cheap(run).unwrap_or_else(|| values_for_picture(run).len() as u64);
+            Some((missing + overtaken_writes::count(run)) as f64)
+        }
     }
 }
 

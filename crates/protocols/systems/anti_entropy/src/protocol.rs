@@ -16,6 +16,8 @@ use super::{Config, PlantedBug, view};
 use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::messages;
+use netsplit_parts::names;
+use netsplit_parts::overwrites::{Loss, LostWrites, WriteOrigin};
 
 const PARTNER: Purpose = Purpose::named("anti_entropy.partner");
 
@@ -32,6 +34,7 @@ pub struct Version {
 pub struct VersionedValue {
     pub(crate) version: Version,
     pub(crate) value: u64,
+    origin: DisplayOnly<WriteOrigin>,
 }
 
 messages! {
@@ -97,7 +100,7 @@ pub(crate) struct Replica {
     ticket: u64,
     /// The writes that are not acknowledged yet, by the ticket of their sync.
     awaiting_sync: Map<u64, Request>,
-    pub(super) discarded: u64,
+    pub(super) lost_writes: DisplayOnly<LostWrites>,
     /// The keys that the latest message overwrote, with their previous versions.
     pub(super) replaced: Vec<(u64, Version)>,
     pub(super) trail: DisplayOnly<Trail>,
@@ -112,7 +115,7 @@ impl Replica {
             rounds: 0,
             ticket: 0,
             awaiting_sync: Map::new(),
-            discarded: 0,
+            lost_writes: DisplayOnly::default(),
             replaced: Vec::new(),
             trail: DisplayOnly::default(),
         }
@@ -130,11 +133,31 @@ impl Replica {
         if ctx.write((key, item)).is_err() {
             return false;
         }
-        self.items.insert(key, item);
-        if let Some(stored) = stored {
-            self.replaced.push((key, stored));
+        if let Some(replaced) = self.items.get(&key).copied() {
+            self.replaced.push((key, replaced.version));
+            self.report_overwrite(key, replaced, item, ctx);
         }
+        self.items.insert(key, item);
         true
+    }
+
+    fn report_overwrite(
+        &mut self,
+        key: u64,
+        replaced: VersionedValue,
+        winner: VersionedValue,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        let loss = self.lost_writes.0.overwrite(key, replaced.origin.0, winner.origin.0, ctx);
+        if loss == Some(Loss::ToEarlierWrite) {
+            ctx.notable(|| {
+                Text::new("lww-overwritten")
+                    .with("key", names::format_key(key))
+                    .with("peer", NodeId(winner.version.node))
+                    .with("clock", Arg::Time(replaced.version.time))
+                    .with("kept", Arg::Time(winner.version.time))
+            });
+        }
     }
 
     /// Whether the stored version wins against an incoming one.
@@ -152,13 +175,13 @@ impl Replica {
             Function::Write if ctx.disk_is_full() => request.reply(Answer::Refused(Cause::Error), ctx),
             Function::Write => {
                 let version = Version { time: ctx.clock(), node: ctx.me().0 };
-                let item = VersionedValue { version, value: op.value };
+                let origin = WriteOrigin::new(self.items.get(&op.key).map(|stored| stored.origin.0), ctx);
+                let item = VersionedValue { version, value: op.value, origin };
                 let previous = self.items.get(&op.key).map(|stored| stored.version);
                 self.trail.0.writes.insert(op.key, (item, previous));
                 self.trail.0.written_at.insert(op.key, ctx.elapsed());
-                if !self.merge(op.key, item, ctx) {
-                    self.discarded += 1;
-                    ctx.count_for_scene("discarded");
+                let is_stored = self.merge(op.key, item, ctx);
+                if !is_stored {
                     let stored = self.items.get(&op.key).map_or(0, |stored| stored.version.time);
                     ctx.notable(|| {
                         Text::new("lww-discards")
@@ -170,6 +193,7 @@ impl Replica {
                 }
                 self.ticket += 1;
                 self.awaiting_sync.insert(self.ticket, request);
+                self.lost_writes.0.accept(op.key, origin.0, is_stored, self.ticket);
                 ctx.sync(self.ticket);
             }
             _ => request.reply(Answer::Refused(Cause::Unavailable), ctx),
@@ -275,6 +299,7 @@ impl Node for Replica {
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
+        self.lost_writes.0.acknowledge(ticket, ctx);
         let later = self.awaiting_sync.split_off(&(ticket + 1));
         for (_, request) in std::mem::replace(&mut self.awaiting_sync, later) {
             request.reply(Answer::Ok(None), ctx);

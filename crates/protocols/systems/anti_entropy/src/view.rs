@@ -17,10 +17,12 @@ measures! {
     pub(crate) struct Measured {
         /// Keys whose version differs between replicas.
         divergent_keys: gauge(),
-        /// Client writes discarded on arrival because the stored timestamp was higher.
+        /// Acknowledged writes that lost to an earlier write with a higher timestamp.
         discarded: gauge(),
         /// The copies of all keys that lack their key's highest version.
         stale_copies: gauge(),
+        /// Acknowledged writes that lost to an earlier write or to a concurrent one.
+        dropped: gauge(),
     }
 }
 
@@ -59,7 +61,7 @@ pub(super) fn replica(replica: &Replica, status: &NodeStatus, detail: Detail) ->
     }
     if status.up {
         view.items.push(Item::Fact("lww-rounds", replica.rounds.to_string()));
-        view.items.push(Item::Fact("lww-lost-here", replica.discarded.to_string()));
+        view.items.push(Item::Fact("lww-lost-here", replica.lost_writes.0.discarded.to_string()));
     }
     if detail == Detail::Full {
         let rows = replica.items.iter().map(|(key, item)| {
@@ -104,7 +106,8 @@ impl Overview for Replica {
         }
         let divergent_keys = keys.values().filter(|copies| copies.current < servers.len()).count();
         let stale_copies: usize = keys.values().map(|copies| servers.len() - copies.current).sum();
-        let discarded: u64 = servers.iter().map(|(_, server)| server.discarded).sum();
+        let discarded: u64 = servers.iter().map(|(_, server)| server.lost_writes.0.discarded).sum();
+        let dropped: u64 = servers.iter().map(|(_, server)| server.lost_writes.0.dropped).sum();
         let label = if divergent_keys == 0 {
             localized("phrase-all-agree", &[])
         } else {
@@ -116,6 +119,7 @@ impl Overview for Replica {
                 divergent_keys: divergent_keys as f64,
                 discarded: discarded as f64,
                 stale_copies: stale_copies as f64,
+                dropped: dropped as f64,
             }
             .values(),
             ..ClusterView::default()

@@ -3,9 +3,11 @@
 use std::sync::Arc;
 
 use netsplit_sim::node::Message;
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 
 use netsplit_parts::messages;
+use netsplit_parts::overwrites::WriteOrigin;
 
 /// The version of a write. The higher version wins.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -26,6 +28,7 @@ pub struct VersionedValue {
     /// The paper's activation timestamp: the time of the write, or of a death certificate's last
     /// reactivation.
     pub(crate) activated_at: Nanos,
+    pub(crate) origin: DisplayOnly<WriteOrigin>,
 }
 
 /// A rumor in a message.

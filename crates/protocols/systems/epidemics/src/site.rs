@@ -20,6 +20,7 @@ use super::{Config, PlantedBug, Repair, RumorMode, view};
 use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::names;
+use netsplit_parts::overwrites::{LostWrites, WriteOrigin};
 
 const PHASE: Purpose = Purpose::named("epidemics.phase");
 const PARTNER: Purpose = Purpose::named("epidemics.partner");
@@ -80,6 +81,7 @@ pub struct Site {
     /// The keys for which the latest event brought a version older than a dormant death certificate.
     pub(super) stale_keys: Vec<u64>,
     pub(super) trail: DisplayOnly<Trail>,
+    pub(super) lost_writes: DisplayOnly<LostWrites>,
 }
 
 impl Site {
@@ -107,6 +109,7 @@ impl Site {
             stored_items: Vec::new(),
             stale_keys: Vec::new(),
             trail: DisplayOnly::default(),
+            lost_writes: DisplayOnly::default(),
         }
     }
 
@@ -162,6 +165,9 @@ impl Site {
             return false;
         }
         self.stored_items.push((key, versioned));
+        if let Some(replaced) = self.items.get(&key) {
+            self.lost_writes.0.overwrite(key, replaced.versioned.origin.0, versioned.origin.0, ctx);
+        }
         if stored.is_none() {
             self.items.items_mut().remove(&key);
             return true;
@@ -225,6 +231,7 @@ impl Site {
     fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let op = request.operation;
         let (version, activated_at) = (Version { time: ctx.clock(), node: ctx.me().0 }, ctx.clock());
+        let origin = WriteOrigin::new(self.items.get(&op.key).map(|item| item.versioned.origin.0), ctx);
         let versioned = match op.function {
             Function::Read => {
                 let value = self.items.get(&op.key).and_then(|item| item.versioned.value);
@@ -233,11 +240,12 @@ impl Site {
             Function::Write | Function::Delete if ctx.disk_is_full() => {
                 return request.reply(Answer::Refused(Cause::Error), ctx);
             }
-            Function::Write => VersionedValue { version, value: Some(op.value), activated_at },
-            Function::Delete => VersionedValue { version, value: None, activated_at },
+            Function::Write => VersionedValue { version, value: Some(op.value), activated_at, origin },
+            Function::Delete => VersionedValue { version, value: None, activated_at, origin },
             _ => return request.reply(Answer::Refused(Cause::Unavailable), ctx),
         };
-        if self.store_if_newer(op.key, versioned, ctx) && self.config.mail {
+        let is_stored = self.store_if_newer(op.key, versioned, ctx);
+        if is_stored && self.config.mail {
             let me = ctx.me().0;
             self.sent += u64::from(self.sites - 1);
             let others = (0..self.sites).filter(|other| *other != me).map(NodeId);
@@ -245,6 +253,7 @@ impl Site {
         }
         self.ticket += 1;
         self.awaiting_sync.insert(self.ticket, request);
+        self.lost_writes.0.accept(op.key, origin.0, is_stored, self.ticket);
         ctx.sync(self.ticket);
     }
 
@@ -535,6 +544,7 @@ impl Node for Site {
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
+        self.lost_writes.0.acknowledge(ticket, ctx);
         let later = self.awaiting_sync.split_off(&(ticket + 1));
         for (_, request) in std::mem::replace(&mut self.awaiting_sync, later) {
             request.reply(Answer::Ok(None), ctx);

@@ -24,7 +24,12 @@ fn bench(params: &[(&str, Value)]) -> Bench<Site> {
 }
 
 fn versioned(time: Nanos, value: Option<u64>) -> VersionedValue {
-    VersionedValue { version: Version { time, node: 4 }, value, activated_at: time }
+    VersionedValue {
+        version: Version { time, node: 4 },
+        value,
+        activated_at: time,
+        ..VersionedValue::default()
+    }
 }
 
 fn push(count: u32, versioned: VersionedValue) -> Envelope<Epidemic> {

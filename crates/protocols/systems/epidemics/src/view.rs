@@ -22,6 +22,8 @@ measures! {
         spreading: gauge(),
         /// The update copies sent per site, which is the paper's traffic m.
         copies: gauge(),
+        /// Acknowledged writes that lost to an earlier write or to a concurrent one.
+        dropped: gauge(),
     }
 }
 
@@ -107,8 +109,9 @@ impl Overview for Site {
         }
         let share = |count: u32| 100.0 * f64::from(count) / servers.len() as f64;
         let copies = sent as f64 / servers.len() as f64;
+        let dropped = servers.iter().map(|(_, site)| site.lost_writes.0.dropped).sum::<u64>() as f64;
         ClusterView {
-            values: Measured { told: share(reached), spreading: share(spreading), copies }.values(),
+            values: Measured { told: share(reached), spreading: share(spreading), copies, dropped }.values(),
             ..ClusterView::default()
         }
     }
