@@ -22,6 +22,7 @@ use netsplit_scenario::product::{AliasDecl, ProductDecl, ProductNames};
 use netsplit_scenario::{Duration, LazyAlgorithm, Scenario, declarations};
 use netsplit_sim::declare::{Kind, NodeRole, Param};
 use netsplit_sim::fault::{self, FaultType};
+use netsplit_sim::history::Function;
 
 use crate::catalog::action_params;
 use crate::catalog::defaults::default_transport;
@@ -35,7 +36,7 @@ use crate::i18n::{labels, text};
 pub use netsplit_protocols::registry::{capabilities, folder, index as algorithm_index};
 
 /// The version of the simulator's behavior. Increment it whenever the trace of an unchanged scenario changes.
-pub(crate) const ENGINE_SEMANTICS: u32 = 7;
+pub(crate) const ENGINE_SEMANTICS: u32 = 8;
 
 /// Returns whether the engine with this semantics number runs a scenario as the current engine does.
 pub(crate) fn runs_as_current_engine(engine: u32, scenario: &Scenario) -> bool {
@@ -43,7 +44,13 @@ pub(crate) fn runs_as_current_engine(engine: u32, scenario: &Scenario) -> bool {
     // Engine 6 changed restarts, and engine 7 changed TCP after a power cut. Recorded processes exchange datagrams.
     let has_power_cut =
         faults.clone().any(|fault| fault.params.get("host").is_some_and(|host| *host == true));
-    let oldest_equivalent = if has_power_cut && scenario.system.recording.is_none() {
+    // Before engine 8, an append ran as a write.
+    let branch_operations = scenario.branches.iter().flat_map(|branch| &branch.operations);
+    let has_append =
+        scenario.operations.iter().chain(branch_operations).any(|it| it.f == Function::Append.id());
+    let oldest_equivalent = if has_append {
+        8
+    } else if has_power_cut && scenario.system.recording.is_none() {
         7
     } else if faults.any(|fault| fault.kind == FaultType::Restart.id()) {
         6

@@ -8,6 +8,7 @@ use netsplit_sim::small::Map;
 use serde_json::Value;
 
 use crate::catalog::overrides::can_override;
+use crate::check::unsupported_operations;
 use crate::check::warnings::timelines;
 use crate::i18n::labels;
 use crate::i18n::numbers::{format_count, format_duration, format_time};
@@ -137,6 +138,9 @@ pub(super) fn refused_entries(experiment: &Experiment) -> Vec<String> {
             }
             Some(Origin::Operation(index)) => {
                 let operation = &scenario.operations[index];
+                if unsupported_operations::is_refused(experiment, operation) {
+                    continue;
+                }
                 ("warning-operation-refused", "client", &operation.client, operation.at)
             }
             _ => continue,

@@ -42,6 +42,7 @@ pub(crate) mod period;
 pub mod promises;
 pub mod remedy;
 pub(crate) mod terms;
+mod unsupported_operations;
 mod unused_fields;
 pub(crate) mod warnings;
 pub(crate) mod watched;

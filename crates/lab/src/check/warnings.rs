@@ -9,7 +9,7 @@ use crate::catalog::action_params::accepts_target;
 use crate::catalog::declarations::{capabilities_of, runs_as_current_engine};
 use crate::catalog::defaults::step_interval;
 use crate::check::grader::grader;
-use crate::check::ignored;
+use crate::check::{ignored, unsupported_operations};
 use crate::i18n::text;
 use crate::run::design::{algorithm_at, member_names};
 use crate::run::experiment::Experiment;
@@ -33,6 +33,7 @@ impl Diagnostics<'_> {
         warnings.extend(late_entry_warnings(&self.experiment.scenario));
         warnings.extend(action_warnings(self.experiment));
         warnings.extend(self.ignored_input());
+        warnings.extend(unsupported_operations::warnings(self.experiment));
         if has_twins(self.experiment) {
             warnings.extend(on_demand!(part::TWINS, early_twin_fault_warnings(&self.experiment.scenario)));
         }

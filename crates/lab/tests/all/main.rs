@@ -60,6 +60,7 @@ mod released;
 mod replay;
 mod scenes;
 mod scorecards;
+mod scripted_operations;
 mod search;
 mod seek;
 mod setups;

@@ -8,7 +8,7 @@ use serde_json::Value;
 use crate::i18n::labels;
 use crate::i18n::text::{has_message, translate};
 use crate::run::experiment::Experiment;
-use crate::run::timeline::resolve::function_named;
+use crate::run::timeline::functions::{Support, function_named, support};
 
 /// Says that a client sends a request, as in "c1 asks n2 to write city = Lima", or that it could not send it.
 pub(super) fn sentence(experiment: &Experiment, operation: &Operation, is_sent: bool) -> String {
@@ -17,7 +17,8 @@ pub(super) fn sentence(experiment: &Experiment, operation: &Operation, is_sent: 
         (true, Some(_)) => "entry-operation-at",
         (true, None) => "entry-operation",
     };
-    let function = function_named(experiment.instance().algorithm(), &operation.f);
+    let keeps_data = support(experiment.instance().algorithm(), &operation.f) != Support::WithoutData;
+    let function = function_named(&operation.f).filter(|_| keeps_data).unwrap_or(Function::Call);
     let what = phrase(function, operation.key.as_deref().unwrap_or("k0"), operation.value.as_ref());
     let node = operation.node.clone().unwrap_or_default();
     translate(id, &[("client", operation.client.clone()), ("node", node), ("what", what)])

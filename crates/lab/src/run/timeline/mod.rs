@@ -9,6 +9,7 @@
 
 pub(crate) mod entry;
 pub(crate) mod faults;
+pub(crate) mod functions;
 pub(crate) mod leader;
 pub(crate) mod recovery;
 pub(crate) mod resolve;

@@ -28,6 +28,7 @@ use crate::run::kubernetes;
 use crate::run::runner::Definition;
 use crate::run::setup::node_index;
 use crate::run::timeline::entry::{Entry, EntryKind, Origin};
+use crate::run::timeline::functions::function_named;
 use crate::run::timeline::leader::leader_names;
 
 /// Keeps the random draws for chaos entries independent of all other draws from the same seed.
@@ -296,7 +297,7 @@ impl Resolver<'_> {
     /// a read.
     fn operation(&self, spec: &Operation, origin: Origin) -> Option<Entry> {
         let client = self.node(&spec.client)?;
-        let function = function_named(self.algorithm(), &spec.f);
+        let function = function_named(&spec.f)?;
         let key = spec.key.as_deref().map_or(0, names::parse_raw_key);
         let server = spec
             .node
@@ -329,18 +330,6 @@ impl Resolver<'_> {
         let action = node::Action { id: "operation".to_owned(), node: Some(client), args };
         Some(Entry { at: spec.at.0, origin, kind: EntryKind::Action(action) })
     }
-}
-
-/// The function with this id if the algorithm offers it, or else the closest register function.
-pub(crate) fn function_named(algorithm: &Algorithm, id: &str) -> Function {
-    let is_match = |function: &&Function| {
-        function.id() == id && algorithm.operations.iter().any(|object| object.offers(**function))
-    };
-    Function::ALL.iter().find(is_match).copied().unwrap_or(match id {
-        "read" | "get" => Function::Read,
-        "cas" => Function::Cas,
-        _ => Function::Write,
-    })
 }
 
 /// Encodes an operation's value as a `u64`. A short name is packed reversibly, and other text is hashed to 52
