@@ -33,14 +33,16 @@ fn count_in(versions: &VersionLists, records: &[Record]) -> u64 {
             of_key.push(Write { value: write.value, start: write.invoke, end });
         }
     }
+    for (_, of_key) in writes.iter_mut() {
+        small::sort_by_key(of_key, |write| write.value);
+    }
     let count_of_key =
-        |(key, order): &(u64, Vec<u64>)| writes.get_mut(key).map_or(0, |writes| count_for_key(order, writes));
+        |(key, order): &(u64, Vec<u64>)| writes.get(key).map_or(0, |writes| count_for_key(order, writes));
     versions.iter().map(count_of_key).sum()
 }
 
-/// Counts the writes that started after the end of one that comes later in `order`.
-fn count_for_key(order: &[u64], writes: &mut [Write]) -> u64 {
-    small::sort_by_key(writes, |write| write.value);
+/// Counts the writes that started after the end of one that comes later in `order`. `writes` are sorted by value.
+fn count_for_key(order: &[u64], writes: &[Write]) -> u64 {
     let (mut count, mut earliest_later_end) = (0, usize::MAX);
     for value in order.iter().rev() {
         let first = writes.partition_point(|write| write.value < *value);
