@@ -171,7 +171,7 @@ impl Table<'_, '_> {
             result,
             baseline,
             reason: None,
-            fencing_advice: None,
+            fenced_replay: None,
         });
         let worst = finished.max_by_key(|run| {
             let guarantees = run.result.violated_guarantees.len();
@@ -364,8 +364,11 @@ impl Table<'_, '_> {
         let labels: Vec<_> = self.subject.design.parts.iter().filter(is_waiting).map(Part::label).collect();
         let args = [("count", runs().count().to_string()), ("part", labels.join(", "))];
         headline.append("review-failures-operator", &args);
-        if runs().all(|run| run.needs_fencing) {
+        if runs().all(|run| run.fenced_replay.is_some()) {
             headline.append("review-prevent-fencing", &[]);
+            if let Some(warning) = runs().find_map(FailureRun::side_effects_of_fencing) {
+                headline.append_plain(&warning);
+            }
         }
     }
 }

@@ -3,6 +3,7 @@
 use netsplit_scenario::design::{Category, Part};
 
 use super::changes::ChangeKind;
+use super::guarantees::side_effects;
 use super::job::{Cause, JobResult, PartRemedy, RunId};
 use super::report::{FailureKind, Outcome};
 use super::subject::{Subject, is_any};
@@ -33,8 +34,8 @@ pub(super) struct FailureRun<'a> {
     /// A run without a failure.
     pub baseline: &'a JobResult,
     pub reason: Option<TestedReason<'a>>,
-    /// The advice to use fencing, if a replay has shown that no operator is needed with it.
-    pub fencing_advice: Option<String>,
+    /// A replay with fencing, if it has shown that no operator is needed then.
+    pub fenced_replay: Option<&'a JobResult>,
 }
 
 impl FailureRun<'_> {
@@ -66,9 +67,16 @@ impl FailureRun<'_> {
         if let Some(remedy) = self.remedy() {
             sentences
                 .push(translate("review-recovered-operator.description", &[("remedy", remedy.text.clone())]));
-            sentences.extend(self.fencing_advice.clone());
+            if self.fenced_replay.is_some() {
+                sentences.push(message("review-prevent-fencing"));
+                sentences.extend(self.side_effects_of_fencing());
+            }
         }
         sentences.join(" ")
+    }
+
+    pub(crate) fn side_effects_of_fencing(&self) -> Option<String> {
+        side_effects(self.result, self.fenced_replay?)
     }
 
     /// Returns the main point of [`Self::explain`], in one line.

@@ -10,7 +10,7 @@ use super::mechanisms::{FailureRun, TestedReason};
 use super::report::{FailureKind, Outcome};
 use super::results::{Lookup, Results};
 use super::subject::{Subject, design_catalog, is_any, number_setting, setting};
-use super::text::{message, number};
+use super::text::number;
 use super::traffic::Flow;
 use crate::i18n::text::{has_message, translate};
 
@@ -73,9 +73,7 @@ impl<'a> FailureRun<'a> {
         let split = self.remedy().filter(|remedy| remedy.action == "demote");
         if let Some(part) = split.and_then(|it| self.subject.design.part(&it.part)).filter(is_unfenced) {
             let runs = replay(vec![ChangeKind::Fencing.of(part)]);
-            let fenced = runs.finished.iter().find(|result| result.remedy.is_none());
-            self.fencing_advice =
-                fenced.map(|it| self.with_side_effects(message("review-prevent-fencing"), it));
+            self.fenced_replay = runs.finished.iter().copied().find(|result| result.remedy.is_none());
         }
         if self.outcome() < Outcome::Recovered {
             return;
@@ -118,15 +116,9 @@ impl<'a> FailureRun<'a> {
             ("changes", changes.join("; ")),
             ("seconds", seconds.to_string()),
         ];
-        Some(self.with_side_effects(format!("{reason} {}", translate(id, &args)), replay))
-    }
-
-    /// Follows advice with a warning if the replay that has tested it violates further guarantees.
-    fn with_side_effects(&self, advice: String, replay: &JobResult) -> String {
-        match side_effects(self.result, replay) {
-            Some(warning) => format!("{advice} {warning}"),
-            None => advice,
-        }
+        let mut sentences = vec![reason.to_owned(), translate(id, &args)];
+        sentences.extend(side_effects(self.result, replay));
+        Some(sentences.join(" "))
     }
 
     /// Lists the possible reasons, starting with those that need the smallest change.
