@@ -7,7 +7,7 @@ import { axe } from './axe.mjs';
 import { block, moves, serveHostPage } from './figures.mjs';
 import { linkTo } from './links.mjs';
 import { slowTest } from './slow.mjs';
-import { ready, shot, suite, workersEnded } from './support.mjs';
+import { drawn, ready, shot, suite, workersEnded } from './support.mjs';
 
 const site = suite();
 
@@ -93,13 +93,9 @@ slowTest('a double click removes one column, and an open form stays with its row
   await filled(page, 30);
   await press(page, 'Change this table');
   const [rows, columns] = [0, 1].map((index) => page.locator('.score-editor ul').nth(index).locator('> li'));
-  await columns.nth(1).getByRole('button', { name: /^Remove/ }).dblclick({ delay: 100 });
-  await page.getByRole('button', { name: 'Undo' }).waitFor();
   await rows.nth(1).locator('.score-entry').click();
   const form = page.locator('.score-editor').getByLabel('Name', { exact: true });
   const name = await form.inputValue();
-  assert.equal(await columns.count(), 4);
-
   await rows.first().getByRole('button', { name: /^Remove/ }).click();
   await rows.nth(5).waitFor({ state: 'detached' });
   assert.equal(await form.inputValue(), name);
@@ -107,6 +103,11 @@ slowTest('a double click removes one column, and an open form stays with its row
   await press(page, 'Undo');
   await rows.nth(5).waitFor();
   assert.equal(await form.inputValue(), name);
+
+  // Only now, because the first edit moves the lists down.
+  await columns.nth(1).getByRole('button', { name: /^Remove/ }).dblclick({ delay: 100 });
+  await drawn(page);
+  assert.equal(await columns.count(), 4);
   errors.none();
 });
 

@@ -116,12 +116,13 @@ slowTest('a pasted script replaces the current one, or stays in its field with t
 slowTest('a double click removes one statement', async () => {
   const { page, errors } = await site.open(`?autoplay=0${linkTo({ version: 1, system: 'isolation' })}`);
   const input = page.getByRole('textbox', { name: 'Session A' });
-  await input.fill('BEGIN; SELECT * FROM t; SELECT * FROM t; COMMIT');
+  // A shorter list would move as it shrinks.
+  await input.fill('SELECT * FROM t; '.repeat(30));
   await input.press('Enter');
   await page.getByRole('button', { name: 'Edit script' }).click();
-  await page.getByRole('button', { name: 'Remove statement 4' }).waitFor();
-  await page.getByRole('button', { name: 'Remove statement 2' }).dblclick({ delay: 100 });
+  await page.getByRole('button', { name: 'Remove statement 30' }).waitFor();
+  await page.getByRole('button', { name: 'Remove statement 2', exact: true }).dblclick({ delay: 100 });
   await drawn(page);
-  assert.equal(await page.locator('.script-editor .script-remove').count(), 3);
+  assert.equal(await page.locator('.script-editor .script-remove').count(), 29);
   errors.none();
 });
