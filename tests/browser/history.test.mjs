@@ -108,6 +108,34 @@ test('Back leads to the run before, whichever way the next one was opened, and t
   visitor.errors.none();
 });
 
+slowTest('a save that is still queued when Back is pressed stays out of the earlier entry', async () => {
+  const { page, errors } = await site.page();
+  // A busy page handles its messages late. To make that certain, the timer of the delayed save fires just before Back.
+  await page.addInitScript(() => {
+    const { setTimeout, addEventListener } = window;
+    window.setTimeout = (run, delay, ...rest) => {
+      if (delay !== 400 || !window.holdsSave) return setTimeout(run, delay, ...rest);
+      window.heldSave = run;
+      return 0;
+    };
+    window.addEventListener = (type, listener, ...rest) => addEventListener(type, type !== 'popstate' ? listener : (event) => {
+      window.heldSave?.();
+      listener(event);
+    }, ...rest);
+  });
+  await page.goto(`${site.server.url}?scenario=minority-leader&autoplay=0`);
+  await crash(page, 'n3');
+  await page.evaluate(() => { location.hash = '#scenario=hot-key'; });
+  await heading(page, 'Another node does not help with a hot key');
+  await page.evaluate(() => { window.holdsSave = true; });
+  // The speed is part of the saved run.
+  await page.keyboard.press(']');
+  await page.waitForFunction(() => window.heldSave);
+  await page.goBack();
+  await heading(page, 'Two leaders at once');
+  errors.none();
+});
+
 slowTest('a story stays a story after a reload, and an embed keeps its run where a word is clicked', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash', { story: true });
   await page.locator('.narration').waitFor();

@@ -72,6 +72,7 @@ pub fn defer_until_parts_loaded(cx: &mut Context, required: &[&'static str], msg
     }
     let missing = parts::missing(required);
     if missing.is_empty() {
+        end_navigation(choice);
         hide_notice_if_done(cx);
         return false;
     }
@@ -85,6 +86,13 @@ pub fn defer_until_parts_loaded(cx: &mut Context, required: &[&'static str], msg
         dispatch.emit(Msg::PartsLoaded { success, deferred: is_latest.then_some(msg) }.into())
     });
     true
+}
+
+/// Makes the current history entry the app's own again, once the latest destination opens or has failed to load.
+fn end_navigation(choice: Option<Choice>) {
+    if choice == Some(Choice::Destination) {
+        browser::set_navigation_pending(false);
+    }
 }
 
 fn hide_notice_if_done(cx: &mut Context) {
@@ -101,6 +109,7 @@ pub fn on_parts_loaded(cx: &mut Context, success: bool, deferred: Option<Msg>) {
     if success {
         return cx.dispatch.emit(msg.into());
     }
+    end_navigation(Choice::of(&msg));
     cx.ui.lookup_typeahead = None;
     // A view's own request must not reload the page, which could then reload forever.
     if parts::is_outdated() && !matches!(msg, Msg::LoadParts(_)) {

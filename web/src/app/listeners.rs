@@ -68,6 +68,15 @@ fn direct_handler(link: &Scope<App>, handle: fn(&App)) -> impl Fn(Event) + use<>
     move |_| link.get_component().iter().for_each(|app| handle(app))
 }
 
+/// Returns a handler for Back, Forward and fragment links. It notes the move at once, because messages that are queued
+/// ahead of its own must not save the open run into the new history entry.
+fn follow_navigation(dispatch: Callback<Intent>) -> impl Fn(Event) + use<> {
+    move |_| {
+        browser::set_navigation_pending(true);
+        dispatch.emit(BrowserMsg::UrlChanged.into());
+    }
+}
+
 /// Returns a handler for leaving the page. It commits the field that is being edited, and asks before work is lost.
 fn protect_work(link: Scope<App>) -> impl Fn(Event) + use<> {
     move |event| {
@@ -91,7 +100,7 @@ pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Intent>) -
     let mut listeners = vec![
         Listener::new(&document, "keydown", cancelable_handler(link, App::captures_key, BrowserMsg::KeyDown)),
         Listener::new(&document, "fullscreenchange", emit(|| BrowserMsg::FullscreenChanged)),
-        Listener::new(&window, "popstate", emit(|| BrowserMsg::UrlChanged)),
+        Listener::new(&window, "popstate", follow_navigation(dispatch.clone())),
         Listener::new(&window, "pagehide", direct_handler(link, |app| save_position(&app.cx))),
         Listener::new(&window, "beforeunload", protect_work(link.clone())),
         Listener::new(&window, "storage", |event| _ = if_loaded!(part::WORKBENCH, on_storage(&event))),

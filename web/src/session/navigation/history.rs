@@ -10,7 +10,6 @@ use netsplit_on_demand::{on_demand, part};
 use super::story_link::STORY_SUFFIX;
 use super::{address, bookmarks};
 use crate::session::context::Context;
-use crate::session::context::ui::Choice;
 use crate::session::intent::mode::Mode;
 use crate::session::intent::route::Route;
 use crate::session::loading::parts::if_loaded;
@@ -34,8 +33,8 @@ pub fn save_run_to_history(cx: &Context) {
     let link = saved_link(cx);
     store_run(cx, &link);
     let state = browser::history_state();
-    // While Back or a link waits for its download, the current entry is already that of its destination.
-    let has_left = cx.ui.awaited_parts.iter().any(|(_, choice)| *choice == Some(Choice::Destination))
+    // While Back or a link waits for earlier messages or for a download, the current entry is already its destination's.
+    let has_left = browser::is_navigation_pending()
         && (browser::url_suffix() != browser::run_url_suffix()
             || state.as_ref().is_some_and(|(history_id, _)| *history_id != cx.ui.history_id));
     // A page such as the gallery has its own entry.

@@ -1,6 +1,6 @@
 //! The page's URL. A *suffix* is the part of a URL from its `?` or `#` on.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 
 use wasm_bindgen::JsValue;
 
@@ -35,6 +35,16 @@ pub fn base_url() -> String {
 thread_local! {
     /// The URL suffix of the open run.
     static RUN_URL: RefCell<String> = const { RefCell::new(String::new()) };
+    static IS_NAVIGATION_PENDING: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Returns whether the browser has moved to another history entry, and the app has not followed it yet.
+pub fn is_navigation_pending() -> bool {
+    IS_NAVIGATION_PENDING.get()
+}
+
+pub fn set_navigation_pending(is_pending: bool) {
+    IS_NAVIGATION_PENDING.set(is_pending);
 }
 
 /// Returns the URL suffix of the open run, even while a page such as the gallery covers it.
