@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { linkTo } from './links.mjs';
 import { problemsOf, solve } from './practice.mjs';
-import { QUIZ_FILE, QUIZ_STORY, answer, completeSteps, stepIsOpen, totals } from './quiz.mjs';
+import { QUIZ, QUIZ_FILE, QUIZ_STORY, answer, completeSteps, stepIsOpen, totals } from './quiz.mjs';
 import { slowTest } from './slow.mjs';
 import { CLI, framed, ready, shot, suite } from './support.mjs';
 
@@ -202,6 +202,17 @@ slowTest('a package that relies on `answer` and `goal` messages, as the first on
   assert.deepEqual(outcome(await leave()), ['completed', '80']);
   // Such a package knows only the current sitting, so the next student has to start at the first step.
   await stepIsOpen(await launch(), 1);
+});
+
+slowTest('the package of an untitled lesson or story gives its frame a title', async () => {
+  for (const [scenario, title] of [[QUIZ, 'Lesson'], [QUIZ_STORY, 'Watch and predict']]) {
+    const { page } = await site.open(linkTo({ ...scenario, title: undefined }));
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    await page.getByRole('tab', { name: 'File' }).click();
+    const [download] = await Promise.all([page.waitForEvent('download'), page.locator('[data-save=scorm]').click()]);
+    assert.ok(unzip(readFileSync(await download.path()), 'index.html').includes(`<title>${title}</title>`), title);
+    await page.close();
+  }
 });
 
 slowTest('a story that the page packages reports its first answers across sittings', async () => {

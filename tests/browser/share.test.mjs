@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { linkTo } from './links.mjs';
 import { sample, slowTest } from './slow.mjs';
 import { SNIPPET_SANDBOX, framed, ready, shot, startServer, suite } from './support.mjs';
 
@@ -61,6 +62,20 @@ test('every snippet shows the same run in its platform\'s page', async () => {
     await frame.getByRole('button', { name: 'Play', exact: true }).waitFor();
     course.errors.none();
     await course.page.close();
+  }
+});
+
+slowTest('a snippet has a title, even if the run has none or the field is cleared', async () => {
+  const { page } = await site.open(linkTo({ version: 1, system: 'raft' }));
+  const heading = await page.getByRole('heading', { level: 1 }).textContent();
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('tab', { name: 'Embed' }).click();
+  const titleIs = (title) => page.locator('.snippet', { hasText: `title="${title}"` }).waitFor();
+  await titleIs(heading);
+  for (const [typed, title] of [['Week 3', 'Week 3'], [' ', heading]]) {
+    await page.locator('.titled input').fill(typed);
+    await page.keyboard.press('Tab');
+    await titleIs(title);
   }
 });
 

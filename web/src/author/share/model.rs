@@ -37,6 +37,8 @@ pub struct ShareInfo {
     pub opens_at_start: bool,
     /// The current branch, for a figure.
     pub scenario: Scenario,
+    /// The run's heading, which is not empty even if the scenario has no title.
+    pub title: String,
     /// The kind of content that an embed of the run would have.
     pub embed_content: embed::Content,
     pub has_request_traces: bool,
@@ -120,6 +122,8 @@ pub struct EmbedOptions {
     pub language: String,
     /// The iframe's `title`, which screen readers announce.
     pub title: String,
+    /// The title that stands in if the user clears that one.
+    pub default_title: String,
 }
 
 /// Common column widths, each as a label's message id and a width (px).
@@ -145,6 +149,7 @@ impl EmbedOptions {
             panel: "none",
             language: String::new(),
             title: title.to_owned(),
+            default_title: title.to_owned(),
         };
         options.fit_height();
         options
@@ -180,7 +185,8 @@ impl EmbedOptions {
         // A line break would end the tag in Markdown.
         let escape_attribute = |text: &str| escape(&text.replace(char::is_control, " "));
         let url = escape_attribute(&self.url(run_url));
-        let (title, width, height) = (escape_attribute(&self.title), self.width, self.height);
+        let title = if self.title.trim().is_empty() { &self.default_title } else { &self.title };
+        let (title, width, height) = (escape_attribute(title), self.width, self.height);
         let size = format!("width=\"{width}\" height=\"{height}\"");
         let iframe = |attributes: &str| {
             format!("<iframe src=\"{url}\"\n  title=\"{title}\" {size}\n  {attributes}></iframe>")

@@ -12,6 +12,7 @@ use crate::session::intent::ui::UiMsg;
 use crate::session::navigation::address;
 use crate::session::navigation::dialog::set_dialog;
 use crate::session::navigation::history::{keeps_history, save_run_to_history, share_link};
+use crate::session::run::title::run_title;
 use crate::session::settings::params;
 use crate::session::simulation::document::LinkTarget;
 use crate::ui::browser::{self, StandaloneContents};
@@ -69,6 +70,7 @@ pub fn open_share_dialog(share_info: &mut Option<Box<ShareInfo>>, cx: &mut Conte
         cursor_url: browser::base_url() + &cursor_link,
         start_url: browser::base_url() + &start_link,
         scenario,
+        title: run_title(&cx.run).title,
         embed_content: Content::new(cx.ui.lesson.is_some(), !cx.run.scenario.moments.is_empty()),
         has_request_traces: netsplit_lab::capabilities_of(&cx.run.scenario).traces_requests,
         is_gradable: (cx.ui.lesson.is_some() || story.has_questions() || story.has_predictions())

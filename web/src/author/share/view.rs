@@ -85,8 +85,8 @@ pub enum ShareFormMsg {
 impl ShareForm {
     /// Creates the initial state, for a run if one is being shared.
     pub fn new(info: Option<&ShareInfo>) -> Self {
-        let (title, content, tab) = info
-            .map_or(("", Content::Run, ShareTab::Link), |it| (&it.scenario.title, it.embed_content, it.tab));
+        let (title, content, tab) =
+            info.map_or(("", Content::Run, ShareTab::Link), |it| (&it.title, it.embed_content, it.tab));
         let predict = info.and_then(|it| it.asks_predictions);
         let embed = EmbedOptions {
             // A fault could change the answer to a story's question. A prediction is just skipped then.

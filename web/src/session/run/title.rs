@@ -63,7 +63,7 @@ pub fn run_title(run: &Run) -> RunTitle {
         }
     });
     let replay_title = run.session.as_ref().and_then(|session| session.replay_title.as_ref());
-    let title = match (scenario.title.as_str(), layout.default_title_id) {
+    let title = match (scenario.title.trim(), layout.default_title_id) {
         ("", _) if let Some(replay) = replay_title.filter(|it| it.system == scenario.system) => {
             replay.text.clone()
         }

@@ -58,9 +58,12 @@ pub fn scorm_package(scenario: &Scenario, lesson: &Lesson, site_url: &str) -> Ve
     let options = if is_story { "&editable=0" } else { "" };
     let question_count = lesson.steps.iter().filter(|step| step.question.is_some()).count();
     let address = format!("?embed=1{options}{}", link(document));
+    let is_untitled = scenario.title.trim().is_empty();
     // The platform shows the title beside the package, where it could give a prediction away.
-    let title = if scenario.asks_predictions() {
+    let title = if scenario.asks_predictions() || (is_story && is_untitled) {
         translate("quiz-neutral-title", &[])
+    } else if is_untitled {
+        translate("lesson-name", &[])
     } else {
         scenario.title.clone()
     };
