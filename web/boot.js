@@ -1,13 +1,24 @@
 // Starts the program, or says why it did not start. `cargo xtask build` puts the version in and this file
 // into dist/; Trunk brings a loader of its own.
 
+const isOneFile = 'onefile' in document.documentElement.dataset;
+
+// Keeps the reader's progress in an embed. If it does not load, the embed still runs, and says that it cannot save.
+const progressScript = new URL('./progress-frame.js?v=__VERSION__', import.meta.url);
+const importProgress = async () => (isOneFile ? undefined : import(progressScript.href).catch(() => {}));
+
 // Snippets have `allow-same-origin`, because a frame without an origin gets no HTTP cache. `frameElement` is set only if the
 // host page has the same origin, and is therefore accessible. The frame then gives up its origin before it opens any run.
 if (frameElement?.sandbox?.contains('allow-same-origin')) {
+  await (await importProgress())?.prepareHost(frameElement);
   frameElement.sandbox.remove('allow-same-origin');
   location.reload();
   await new Promise(() => {});
 }
+
+const hiddenStorage = globalThis.netsplitHiddenStorage;
+delete globalThis.netsplitHiddenStorage;
+const progressStore = parent !== window && !frameElement ? importProgress().then((progress) => progress?.openStore(hiddenStorage)) : undefined;
 
 const script = new URL('./netsplit-web.js?v=__VERSION__', import.meta.url);
 const wasm = new URL('./netsplit-web_bg.wasm?v=__VERSION__', import.meta.url);
@@ -25,7 +36,6 @@ const words = new URL(`./words-${lang}.txt?v=__VERSION__`, import.meta.url);
 
 // A split build also has excerpts of those words. Each line of `index` is an excerpt's name and the ids of its scenarios,
 // each of which is an excerpt too. `home` is the home page's scenario. A saved file and the offline cache have only the whole bundle.
-const isOneFile = 'onefile' in document.documentElement.dataset;
 const canCache = isSecureContext && origin !== 'null' && !isOneFile;
 const excerpts = isOneFile || (canCache && navigator.serviceWorker?.controller) ? null : __EXCERPTS__;
 const rows = excerpts?.index.split('\n').map((line) => line.split(' ')) ?? [];
@@ -119,6 +129,7 @@ globalThis.netsplitFail = fail;
 try {
   const { default: start } = await import(script.href);
   for (const name of likelyParts) globalThis.netsplitParts?.load(name);
+  globalThis.netsplitProgress = await progressStore;
   await Promise.all([start({ module_or_path: wasm }), globalThis.netsplitWordBytes]);
   // A page of its own caches the whole site for offline use, after the parts that the visitor may need sooner.
   if (canCache && parent === window) {

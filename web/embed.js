@@ -7,6 +7,8 @@
 // @ts-check
 
 import { hostTheme, onHostThemeChange } from './figure/host-theme.js';
+import { keepProgressFor } from './progress/host.js';
+import { STORAGE_PARAMETER } from './progress/protocol.js';
 
 const NAMESPACE = 'netsplit/1';
 /** What the page understands as parameters: attributes of the same names. */
@@ -93,6 +95,7 @@ export class NetsplitLab extends HTMLElement {
     const ask = address.searchParams;
     ask.set('embed', '1');
     ask.set('theme', this.#theme);
+    if (address.origin === origin) ask.set(STORAGE_PARAMETER, 'host');
     for (const name of WISHES) {
       const value = this.getAttribute(name);
       if (value !== null) ask.set(name, value);
@@ -116,6 +119,7 @@ export class NetsplitLab extends HTMLElement {
     frame.setAttribute('sandbox', 'allow-scripts allow-popups allow-popups-to-escape-sandbox');
     // A frame needs its origin to use the HTTP cache. If that were this page's origin, it could access this page.
     if (new URL(frame.src).origin !== origin) frame.sandbox.add('allow-same-origin');
+    else keepProgressFor(frame);
     frame.allow = 'fullscreen; clipboard-write';
     this.#frame = frame;
     this.shadowRoot.replaceChildren(frame);

@@ -5,6 +5,12 @@
   // Inside a page of another origin, netsplit has no storage, whatever the browser allows. The host can ask for the run,
   // which must not contain the reader's saved work. Storage events carry that work too.
   if (parent !== window && !frameElement) {
+    try {
+      // boot.js takes this away again, and leaves only the keys of the progress in embeds.
+      Object.assign(globalThis, { netsplitHiddenStorage: localStorage });
+    } catch {
+      // The frame has no origin, or the browser blocks its storage.
+    }
     const get = () => { throw new DOMException('An embed has no storage', 'SecurityError'); };
     Object.defineProperties(window, { localStorage: { get }, sessionStorage: { get } });
     addEventListener('storage', (event) => event.stopImmediatePropagation());

@@ -121,7 +121,7 @@ export async function make(run, systems, galleryId) {
   const wanted = (/** @type {string} */ address) => {
     if (/^(interpreter\.wasm|code-editor\.js|exercises\.json)/.test(address)) return parts.includes('interpreter');
     const part = /^netsplit-web_(\w+)\.wasm/.exec(address)?.[1];
-    return part ? parts.includes(part) : !/^(cards\.|manual-index|course-plan|video-encoder|icon|first\.js|onefile\.js|offline\.js)/.test(address);
+    return part ? parts.includes(part) : !/^(cards\.|manual-index|course-plan|video-encoder|icon|first\.js|onefile\.js|offline\.js|progress-frame\.js)/.test(address);
   };
   const all = await files(new URL('./', import.meta.url), Object.keys(languages), wanted);
   const page = new DOMParser().parseFromString(await (/** @type {Response} */ (all.get('./'))).text(), 'text/html');

@@ -16,9 +16,18 @@ pub const ENGINE_SOURCE: &str = "figure/engine.js";
 pub const APP_SCRIPT: &str = "figure-app.js";
 /// The script that defines `<netsplit-scorecard>`, in the app and in other pages.
 pub const SCORECARD_SCRIPT: &str = "scorecard.js";
+/// The script that keeps the reader's progress in an embed.
+pub const PROGRESS_FRAME_SCRIPT: &str = "progress-frame.js";
+/// Its counterpart in a host page on the same origin.
+pub const PROGRESS_HOST_SCRIPT: &str = "progress-host.js";
 
-/// Writes [`APP_SCRIPT`] and [`SCORECARD_SCRIPT`] into `out_dir`. Their elements inherit the design tokens.
+/// Writes the scripts that the app loads into `out_dir`. Their elements inherit the design tokens.
 pub fn write_for_app(out_dir: &Path, languages: &Languages) -> Result {
+    let progress_scripts = [
+        (PROGRESS_FRAME_SCRIPT.trim_end_matches(".js"), "progress/frame.js"),
+        (PROGRESS_HOST_SCRIPT.trim_end_matches(".js"), "progress/host-script.js"),
+    ];
+    bundle(out_dir, &progress_scripts, &json!({"styles": ""}))?;
     let (styles, texts) =
         (read_web_file("figure/figure.css")?, languages.messages_with_prefix("figure-page-"));
     let site = json!({"query": "", "styles": styles, "texts": texts});

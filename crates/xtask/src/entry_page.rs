@@ -79,6 +79,8 @@ pub fn build(
         &read(crate::offline::DIALOG_SCRIPT)?,
         &read(embed_script::APP_SCRIPT)?,
         &read(embed_script::SCORECARD_SCRIPT)?,
+        &read(embed_script::PROGRESS_FRAME_SCRIPT)?,
+        &read(embed_script::PROGRESS_HOST_SCRIPT)?,
         language_bytes,
         excerpts.map_or(&[], |excerpts| excerpts.hash.as_bytes()),
         &thumbnails,

@@ -183,7 +183,8 @@ impl App {
             return Some(KeyAction::Send(msg));
         }
         if key == "Escape" {
-            return Some(KeyAction::Send(self.escape_msg()));
+            // The browser closes a popover itself.
+            return (!browser::element_exists(":popover-open")).then(|| KeyAction::Send(self.escape_msg()));
         }
         // The gallery and the glossary use this key for their own search fields.
         if key == "/" && (!in_form_field || in_slider) && !browser::element_exists(SEARCH_FIELD_SELECTOR) {

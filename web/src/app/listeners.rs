@@ -110,6 +110,7 @@ pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Intent>) -
         file_listener(dispatch.clone()),
         // A script that changes `data-theme` from outside the app sends this, as `web/first.js` does for a host page.
         Listener::new(&window, "netsplit-theme", emit(|| BrowserMsg::ThemeChanged)),
+        Listener::new(&window, "netsplit-saving", emit(|| BrowserMsg::SavingChanged)),
     ];
     for query in ["(prefers-color-scheme: light)", "(forced-colors: active)"] {
         if let Ok(Some(list)) = window.match_media(query) {

@@ -133,6 +133,8 @@ pub(crate) enum BrowserMsg {
     UrlChanged,
     /// The operating system's color scheme or contrast setting changed.
     ThemeChanged,
+    /// The host page of an embed has failed to store the reader's progress, or has succeeded again.
+    SavingChanged,
     /// The page entered or left fullscreen.
     FullscreenChanged,
     /// The embed scrolled into view (`true`) or out of view.

@@ -1,6 +1,6 @@
 //! Works out which parts a message needs.
 
-use netsplit_lab::teach::lesson::opening_scenario;
+use netsplit_lab::teach::lesson::{opening_scenario, opening_step};
 use netsplit_on_demand::{on_demand, part};
 
 use super::defer::defer_until_parts_loaded;
@@ -69,6 +69,7 @@ fn required_parts(cx: &Context, msg: &Msg) -> Vec<&'static str> {
             BrowserMsg::KeyDown(_)
             | BrowserMsg::StageWheel(_)
             | BrowserMsg::ThemeChanged
+            | BrowserMsg::SavingChanged
             | BrowserMsg::FullscreenChanged
             | BrowserMsg::VisibilityChanged(_),
         ) => Vec::new(),
@@ -149,10 +150,11 @@ fn parts_to_open(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         Msg::Browser(BrowserMsg::UrlChanged) if Route::parse(&browser::url_fragment()).is_none() => {
             parts_for_request(&request::from_url(&browser::requested_run()))
         }
-        Msg::Lesson(LessonMsg::GoToStep(step)) => {
-            let open_step = |active: &ActiveLesson| opening_scenario(&active.document, &active.lesson, *step);
-            let scenario = cx.ui.lesson.as_deref().and_then(open_step);
-            scenario.map_or_else(Vec::new, |scenario| systems::for_scenario(&scenario))
+        Msg::Lesson(LessonMsg::GoToStep(step)) if let Some(active) = &cx.ui.lesson => {
+            parts_for_step(active, *step)
+        }
+        Msg::Lesson(LessonMsg::StartOver) if let Some(active) = &cx.ui.lesson => {
+            parts_for_step(active, active.first_step)
         }
         Msg::Sheets(SheetMsg::Open(Some(Sheet::Cap(_)))) => {
             cx.run.session.as_ref().map_or_else(Vec::new, cap_systems)
@@ -160,6 +162,12 @@ fn parts_to_open(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         Msg::Compare(msg) => systems_for_comparison(cx, msg),
         _ => Vec::new(),
     }
+}
+
+/// Returns the parts of the run that a lesson's step opens or continues.
+fn parts_for_step(active: &ActiveLesson, step: usize) -> Vec<&'static str> {
+    let scenario = opening_scenario(&active.document, &active.lesson, opening_step(&active.lesson, step));
+    scenario.map_or_else(Vec::new, |scenario| systems::for_scenario(&scenario))
 }
 
 /// Returns the system of the second run that `msg` would open.

@@ -263,6 +263,8 @@ impl App {
         match msg {
             BrowserMsg::UrlChanged => on_demand!(part::WORKBENCH, on_url_changed(&mut self.cx)),
             BrowserMsg::ThemeChanged => self.cx.request(Command::ThemeChanged),
+            // The page only has to render.
+            BrowserMsg::SavingChanged => {}
             // This arrives only after the page has left fullscreen.
             BrowserMsg::FullscreenChanged => {
                 set_fullscreen(&mut self.cx, false);

@@ -51,6 +51,34 @@ fn labeled(control: El, icon_id: &'static str, label_id: &'static str, hint_id: 
     control.attr("title", raw_message(hint_id)).child(icon(icon_id, "i14")).child(raw_message(label_id))
 }
 
+/// Renders an embed's button that explains where the reader's progress is, and offers to delete it with `start_over`.
+/// If saving has failed, the button says so instead.
+pub(crate) fn start_over_button<T: Clone + 'static>(dispatch: &Callback<T>, start_over: impl Into<T>) -> El {
+    const POPOVER_ID: &str = "start-over";
+    let toggle = |class: &'static str| el("button").class(class).attr("popovertarget", POPOVER_ID);
+    let is_refused = storage::has_refused_answers();
+    let text = raw_message(if is_refused { "work-embed-refused" } else { "work-embed-saved" });
+    let label = raw_message("work-start-over");
+    let opener = if is_refused {
+        toggle("btn sm c-bad").child(icon("i-warn", "i16")).child(raw_message("work-not-saved"))
+    } else {
+        let button = toggle("btn sm").attr("aria-label", label).attr("title", label);
+        button.child(icon("i-undo", "i16")).child(el("span").class("word").child(label))
+    };
+    let alert = is_refused.then(|| el("p").class("sr").attr("role", "alert").child(text));
+    let confirm =
+        toggle("btn solid").emit_on_click(dispatch, start_over).child(raw_message("work-start-over-confirm"));
+    let close = toggle("btn line").child(raw_message("work-start-over-close"));
+    let popover = el("div")
+        .attr("id", POPOVER_ID)
+        .attr("popover", "auto")
+        .attr("role", "dialog")
+        .attr("aria-label", label)
+        .child(el("p").child(text))
+        .child(el("div").child(close).child(confirm));
+    el("div").class("start-over").child(opener).child(popover).child(alert)
+}
+
 /// Offers a download if the browser has refused to store some work.
 pub(crate) fn refusal_notice() -> Option<El> {
     backup::has_unsaved_work().then(|| {

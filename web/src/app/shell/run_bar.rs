@@ -11,6 +11,7 @@ use crate::inspect::search::entry::return_button;
 use crate::inspect::search::model::SearchMsg;
 use crate::inspect::sheets::model::SheetMsg;
 use crate::learn::lesson::position::{position_label, progress_bar};
+use crate::learn::lesson::saved::lesson_start_over_button;
 use crate::play::playback::view::{history_button, history_step};
 use crate::session::context::ui::Ui;
 use crate::session::intent::Intent;
@@ -87,12 +88,14 @@ pub fn run_bar(run: &Run, ui: &Ui, region: RegionView<'_>, dispatch: &Callback<I
     let undo = (ui.mode == Mode::Story && is_modified && run.history.can_step(HistoryStep::Undo))
         .then(|| history_button(run, dispatch, HistoryStep::Undo, "btn").child(raw_message("button-undo")));
     let share = el("button").class("btn line").emit_on_click(dispatch, Intent::Share);
+    let save_status =
+        || if_loaded!(part::WORKBENCH, lesson_start_over_button(ui, dispatch).or_else(|| run_status(ui)));
     el("section")
         .class("run-bar")
         .attr("aria-label", raw_message("run-bar"))
         .child(el("div").class("title").child(el("h1").attr("title", &title).child(title)).child(menu))
         .child(ui.lesson.as_deref().and_then(progress_bar))
-        .child(region(Region::SaveStatus).or_else(|| if_loaded!(part::WORKBENCH, run_status(ui))))
+        .child(region(Region::SaveStatus).or_else(save_status))
         .child(el("span").class("grow"))
         .child(region(Region::Actions))
         .child(return_button(run, "btn line find-back", dispatch))

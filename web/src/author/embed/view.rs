@@ -7,13 +7,14 @@ use yew::prelude::*;
 
 use crate::inspect::search::entry::{return_button, search_button};
 use crate::learn::lesson::position::position_label;
+use crate::learn::lesson::saved::lesson_start_over_button;
 use crate::session::context::ui::Ui;
 use crate::session::course::store;
 use crate::session::intent::Intent;
 use crate::session::intent::edit::RunMsg;
 use crate::session::intent::overlay::Drawer;
 use crate::session::intent::ui::{UiMsg, WindowMsg};
-use crate::session::loading::parts::once_loaded;
+use crate::session::loading::parts::{if_loaded, once_loaded};
 use crate::session::navigation::story_link::PREDICT_SUFFIX;
 use crate::session::run::model::Run;
 use crate::session::run::title::displayed_title;
@@ -87,6 +88,7 @@ pub fn embed_header(run: &Run, ui: &Ui, actions: Option<El>, dispatch: &Callback
                 })
                 .or_else(|| ui.offers_search().then(|| search_button("btn sm find-open", dispatch))),
         )
+        .child(if_loaded!(part::WORKBENCH, lesson_start_over_button(ui, dispatch)))
         .child(actions)
         .child(panel)
         .child(faults)

@@ -181,6 +181,11 @@ impl EmbedOptions {
         format!("{url}#{fragment}")
     }
 
+    /// Like [`Self::url`], but the embed keeps the reader's progress only in memory (see `web/progress/frame.js`).
+    pub fn preview_url(&self, run_url: &str) -> String {
+        self.url(run_url).replacen('#', "&storage=preview#", 1)
+    }
+
     pub fn snippet(&self, run_url: &str) -> String {
         // A line break would end the tag in Markdown.
         let escape_attribute = |text: &str| escape(&text.replace(char::is_control, " "));

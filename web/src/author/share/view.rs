@@ -431,7 +431,7 @@ fn embed_preview(options: &EmbedOptions, run_url: &str, text: &str) -> El {
     // Without a key, a change to only the fragment would reuse the running embed, which then ignores its options.
     let iframe = el("iframe")
         .key(options.url(run_url))
-        .attr("src", options.url(run_url))
+        .attr("src", options.preview_url(run_url))
         .attr("title", raw_message("share-preview"))
         .attr("sandbox", "allow-scripts allow-popups allow-popups-to-escape-sandbox");
     let heading =

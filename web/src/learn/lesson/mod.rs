@@ -9,6 +9,7 @@ pub mod model;
 pub mod position;
 pub mod report;
 pub mod result;
+pub(crate) mod saved;
 pub mod tracker;
 pub mod update;
 pub mod view;

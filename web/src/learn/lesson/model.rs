@@ -14,6 +14,8 @@ pub enum LessonMsg {
     TogglePreview,
     /// Goes to the step with this index. Going to the current step restarts it.
     GoToStep(usize),
+    /// Deletes the learner's work in an embed, and goes to the step at which its link opens.
+    StartOver,
     /// Replaces the last step with the result card.
     ShowResult,
     /// Sets the name for the result link.

@@ -10,7 +10,6 @@ use super::report::{report_completion, send_lesson_event};
 use super::result::copy_result_link;
 use super::view::{FEEDBACK_ID, HINTS_ID, TAKEAWAY_ID};
 use crate::session::context::{Command, Context};
-use crate::session::course::model::ActiveLesson;
 use crate::session::course::result::ResultCard;
 use crate::session::course::store;
 use crate::session::intent::overlay::{Drawer, Tab};
@@ -33,6 +32,7 @@ pub fn update_lesson(cx: &mut Context, msg: &LessonMsg) {
     match *msg {
         LessonMsg::SelectAnswer(answer) => active.select_answer(answer),
         LessonMsg::SubmitAnswer => {
+            store::refresh(active);
             let Some((answer_index, is_correct)) = active.submit_answer() else { return };
             let should_play = active.plays_on_submit();
             let step_number = active.step_index + 1;
@@ -53,6 +53,7 @@ pub fn update_lesson(cx: &mut Context, msg: &LessonMsg) {
         }
         LessonMsg::ShowSolution => {
             if let Some(solved) = active.solution_scenario() {
+                store::refresh(active);
                 active.record_solution_shown();
                 save_lesson_progress(cx);
                 open_playing(cx, solved);
@@ -64,6 +65,7 @@ pub fn update_lesson(cx: &mut Context, msg: &LessonMsg) {
             cx.ui.needs_redraw = true;
         }
         LessonMsg::GoToStep(step) => go_to_lesson_step(cx, step),
+        LessonMsg::StartOver => start_over(cx),
         LessonMsg::ShowResult => show_lesson_result(cx),
         LessonMsg::SetName(ref name) => active.set_result_name(name),
         LessonMsg::CopyResultLink => copy_result_link(active.create_result_link(&browser::base_url()), cx),
@@ -104,7 +106,21 @@ fn go_to_lesson_step(cx: &mut Context, step: usize) {
             save_run_to_history(cx);
         }
     }
-    // A step starts with its question, its picture and its tools uncovered.
+    show_step(cx, is_restart);
+}
+
+fn start_over(cx: &mut Context) {
+    let Some(active) = cx.ui.lesson.as_deref_mut() else { return };
+    store::forget(active);
+    active.reset_to_step(active.first_step);
+    let scenario = active.entry_scenario();
+    cx.run.history = UndoHistory::default();
+    open_paused(cx, scenario);
+    show_step(cx, false);
+}
+
+/// Uncovers the question, the picture and the tools of a step that has just opened.
+fn show_step(cx: &mut Context, is_restart: bool) {
     cx.ui.drawer = Drawer::Closed;
     if cx.ui.shows_diagram() && !is_restart {
         cx.ui.tab = Tab::Events;
@@ -161,6 +177,7 @@ pub fn check_lesson_goal(cx: &mut Context) {
         return;
     };
     if active.check_goal(session.experiment()) {
+        store::refresh(active);
         let step = active.step_index + 1;
         let outcome_id = if active.explained_answer.is_some() { FEEDBACK_ID } else { TAKEAWAY_ID };
         if let Some(time) = active.step().evidence_time() {
@@ -193,8 +210,9 @@ fn save_lesson_progress(cx: &mut Context) {
 
 /// Saves a step that has only text. Nothing else completes such a step, so call this when leaving it.
 fn save_reading_step(cx: &mut Context) {
-    let step = cx.ui.lesson.as_deref().map(ActiveLesson::step);
-    if step.is_some_and(|step| step.question.is_none() && step.goal.is_none()) {
+    let Some(active) = cx.ui.lesson.as_deref_mut() else { return };
+    if active.step().question.is_none() && active.step().goal.is_none() {
+        store::refresh(active);
         save_lesson_progress(cx);
     }
 }

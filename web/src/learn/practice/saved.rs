@@ -36,9 +36,23 @@ pub(super) fn save(series: &mut Series) {
     let (key, index, text) = (key(&series.origin), series.index, json::compact(&series.to_json()));
     storage::set_in_tab(&key, &text);
     let Origin::Set(code) = &series.origin else { return };
-    if series.attempts.iter().any(|attempt| *attempt != Attempt::default()) {
+    if has_answers(series) {
         storage::merge(WorkKind::Set, code, &text);
     }
     series.restore(&parse(storage::get(&key)));
     series.index = index;
+}
+
+/// Returns whether the series is a set in which the student has answered something.
+pub(super) fn has_answers(series: &Series) -> bool {
+    matches!(series.origin, Origin::Set(_))
+        && series.attempts.iter().any(|attempt| *attempt != Attempt::default())
+}
+
+/// Deletes the answers to a set.
+pub(super) fn forget(series: &Series) {
+    if let Origin::Set(code) = &series.origin {
+        storage::set_in_tab(&key(&series.origin), "");
+        storage::set(WorkKind::Set, code, "");
+    }
 }

@@ -43,7 +43,10 @@ pub(super) enum Msg {
     /// Shows or hides the QR code, once the code that draws it has loaded.
     ToggleQrCode,
     SetName(String),
-    Resized,
+    /// Deletes the answers to an embedded set.
+    StartOver,
+    /// Renders again, because the picture's width or the success of saving has changed.
+    Redraw,
     /// Shows the answers that another tab has saved.
     StorageChanged,
 }
@@ -80,7 +83,7 @@ pub(super) struct Practice {
     ui: Ui,
     /// The selector of the element to focus after the next render.
     pending_focus: Option<String>,
-    _listeners: [Listener; 2],
+    _listeners: [Listener; 3],
 }
 
 impl Component for Practice {
@@ -98,7 +101,11 @@ impl Component for Practice {
             content: None,
             ui: Ui { is_embedded, is_presented, next_seed: random_seed(), ..Ui::default() },
             pending_focus: None,
-            _listeners: [listen("resize", Msg::Resized), listen("storage", Msg::StorageChanged)],
+            _listeners: [
+                listen("resize", Msg::Redraw),
+                listen("netsplit-saving", Msg::Redraw),
+                listen("storage", Msg::StorageChanged),
+            ],
         }
     }
 
@@ -128,8 +135,15 @@ impl Component for Practice {
                 });
             }
             Msg::SetName(name) => self.ui.name = name,
+            Msg::StartOver => {
+                if let Some(Ok(series)) = &self.content {
+                    saved::forget(series);
+                }
+                self.open(ctx);
+                (self.ui.name, self.pending_focus) = (String::new(), Some(view::HEADING.to_owned()));
+            }
             Msg::StorageChanged if open::hosted_state().is_none() => self.save(ctx),
-            Msg::StorageChanged | Msg::Resized => {}
+            Msg::StorageChanged | Msg::Redraw => {}
         }
         true
     }
@@ -149,7 +163,7 @@ impl Component for Practice {
         let width = self.ui.picture.cast::<Element>().map(|element| browser::client_size(&element).0);
         if let Some(width) = width.filter(|width| (width - self.ui.picture_width).abs() >= 1.0) {
             self.ui.picture_width = width;
-            ctx.link().send_message(Msg::Resized);
+            ctx.link().send_message(Msg::Redraw);
         }
         if let Some(selector) = self.pending_focus.take() {
             browser::focus(&selector);

@@ -8,7 +8,7 @@ use super::feedback::outcome_icon;
 use super::model::{Action, Origin, Series};
 use super::open::hosted_state;
 use super::screen::{Msg, Ui};
-use super::view::copy_field;
+use super::view::{copy_field, set_start_over_button};
 use crate::ui::browser;
 use crate::ui::widgets::controls::input_value;
 use crate::ui::widgets::dom::{El, el, fragment};
@@ -49,6 +49,7 @@ pub(super) fn summary(series: &Series, ui: &Ui, dispatch: &Callback<Msg>) -> El 
                 .children(series.problems.iter().zip(&series.attempts).enumerate().map(row)),
         )
         .child(rest)
+        .child(set_start_over_button(series, dispatch))
         .child((!ui.is_embedded).then_some(back))
 }
 

@@ -13,8 +13,9 @@ use yew::prelude::*;
 use super::model::{Action, Origin, Series};
 use super::open::Refusal;
 use super::screen::{Msg, Ui};
-use super::{feedback, form, picture, progress, summary};
-use crate::session::save_status::refusal_notice;
+use super::{feedback, form, picture, progress, saved, summary};
+use crate::session::course::store;
+use crate::session::save_status::{refusal_notice, start_over_button};
 use crate::ui::browser;
 use crate::ui::widgets::controls::select_all_text;
 use crate::ui::widgets::dom::{El, el, fragment};
@@ -166,6 +167,7 @@ fn header(series: &Series, problem: &Problem, attempt: &Attempt, ui: &Ui, dispat
         .child(navigation)
         .child(el("span").class("grow"))
         .child(mastery)
+        .child(set_start_over_button(series, dispatch))
         .child(is_public.then(|| el("span").class("wide").child(seed)))
         .child(toggle("i-list", "practice-show-table", ui.shows_tables, Msg::ToggleTables))
         .child(
@@ -177,6 +179,12 @@ fn header(series: &Series, problem: &Problem, attempt: &Attempt, ui: &Ui, dispat
             toggle("i-present", "run-present", ui.is_presented, Msg::TogglePresenting)
                 .class("btn line practice-present")
         }))
+}
+
+/// Renders the button that deletes the answers to an embedded set.
+pub(super) fn set_start_over_button(series: &Series, dispatch: &Callback<Msg>) -> Option<El> {
+    (store::is_kept_by_embed() && saved::has_answers(series))
+        .then(|| start_over_button(dispatch, Msg::StartOver))
 }
 
 /// Renders a read-only text with a button that copies it. If copying is blocked, the text can be selected.

@@ -9,6 +9,8 @@ pub enum QuizMsg {
     /// Chooses the answer with this index.
     Answer(usize),
     Continue,
+    /// Deletes the answers in an embed, and returns to the start of the story.
+    StartOver,
     /// Sets the name for the result link.
     SetName(String),
     CopyResultLink,

@@ -17,6 +17,7 @@ use crate::session::intent::FeatureMsg;
 use crate::session::intent::overlay::Toast;
 use crate::session::intent::playback::PlaybackMsg;
 use crate::session::navigation::dialog::show_run_title;
+use crate::session::save_status::start_over_button;
 use crate::session::simulation::Session;
 use crate::ui::browser;
 use crate::ui::util::format::file_stem;
@@ -169,6 +170,9 @@ impl Quiz {
             return;
         }
         let lesson = &mut self.lesson;
+        if !is_preview(cx) {
+            store::refresh(lesson);
+        }
         lesson.record_answer(choice);
         lesson.record_completed_step();
         if is_preview(cx) {
@@ -219,6 +223,12 @@ impl Screen for QuizScreen {
                 open_question.is_dismissed = true;
                 cx.run.session.iter_mut().filter(|it| !it.finished()).for_each(Session::toggle_play);
             }
+            (QuizMsg::StartOver, Some(quiz)) => {
+                store::forget(&mut quiz.lesson);
+                self.quiz = None;
+                pause_at(0, cx);
+                cx.focus.pending_selector = Some(".play");
+            }
             (QuizMsg::SetName(name), Some(quiz)) => quiz.lesson.set_result_name(&name),
             (QuizMsg::CopyResultLink, Some(quiz)) => {
                 copy_result_link(quiz.lesson.create_result_link(&browser::base_url()), cx)
@@ -260,6 +270,9 @@ impl Screen for QuizScreen {
                 quiz.open_question.filter(|it| !it.is_dismissed)?,
                 &cx.dispatch,
             ),
+            Region::Actions if store::is_kept_by_embed() && quiz.lesson.has_progress() && !is_preview(cx) => {
+                Some(start_over_button(&cx.dispatch, QuizMsg::StartOver))
+            }
             Region::StoryScore if !cx.ui.presenting && !quiz.is_skipped() => {
                 score(&quiz.lesson, &cx.dispatch)
             }

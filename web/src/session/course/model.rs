@@ -36,6 +36,8 @@ pub struct ActiveLesson {
     pub lesson: Lesson,
     /// The learner's work on all steps, including earlier visits.
     pub attempt: Attempt,
+    /// The index of the step at which the lesson's link opens for a new learner.
+    pub(crate) first_step: usize,
     /// The zero-based index of the current step.
     pub step_index: usize,
     /// The index of the answer whose radio button is checked.
@@ -80,10 +82,11 @@ impl ActiveLesson {
     /// Like [`Self::new`], but with the given steps, of which there must be at least one.
     pub fn with_steps(document: &Scenario, lesson: Lesson) -> Self {
         let mut document = document.clone();
-        document.view.step = None;
+        let linked_index = document.view.step.take().map_or(0, |number| (number as usize).saturating_sub(1));
+        let first_step = linked_index.min(lesson.steps.len() - 1);
         let shared = take_result(&mut document);
         let attempt = Attempt::new(&document, &lesson);
-        let mut active = Self::at_step(document, lesson, attempt, 0);
+        let mut active = Self { first_step, ..Self::at_step(document, lesson, attempt, 0) };
         if shared.as_ref().is_some_and(|shared| shared.attempt.has_same_rules(&active.attempt)) {
             active.show_result(ResultCard { shared, ..ResultCard::default() });
         }
@@ -109,6 +112,16 @@ impl ActiveLesson {
         }
     }
 
+    /// Returns the number of the first step, from the linked one on, that the learner has not completed. If there is
+    /// none, it is the last step's.
+    pub(crate) fn first_open_step(&self, steps_completed: usize) -> u32 {
+        let steps = &self.attempt.steps;
+        // The count stands in for an attempt at an earlier version of the lesson.
+        let has_only_count = self.attempt.next_step() == 0 && steps_completed < steps.len();
+        let start = if has_only_count { self.first_step.max(steps_completed) } else { self.first_step };
+        (start..steps.len()).find(|index| !steps[*index].done).map_or(steps.len(), |index| index + 1) as u32
+    }
+
     fn show_result(&mut self, card: ResultCard) {
         self.step_index = self.lesson.steps.len() - 1;
         self.result = Some(card);
@@ -120,6 +133,7 @@ impl ActiveLesson {
             document,
             lesson,
             attempt,
+            first_step: 0,
             step_index,
             selected_answer: None,
             answer_submitted: false,
@@ -246,16 +260,18 @@ impl ActiveLesson {
         // A prediction that has not been graded yet still stands.
         let is_predicted = is_restart && self.answer_submitted && !self.goal_satisfied();
         let prediction = self.selected_answer.filter(|_| is_predicted);
-        *self = Self::at_step(
-            take(&mut self.document),
-            take(&mut self.lesson),
-            take(&mut self.attempt),
-            step_index,
-        );
+        self.reset_to_step(step_index);
         self.step_start = step_start;
         self.solution_shown = solution_shown;
         self.selected_answer = prediction;
         self.answer_submitted = is_predicted;
+    }
+
+    /// Opens a step as if for the first time, and closes the result card.
+    pub(crate) fn reset_to_step(&mut self, step_index: usize) {
+        let (document, lesson, attempt) =
+            (take(&mut self.document), take(&mut self.lesson), take(&mut self.attempt));
+        *self = Self { first_step: self.first_step, ..Self::at_step(document, lesson, attempt, step_index) };
     }
 
     /// Returns the conditions at which the run stops, or nothing once the goal has been reached.

@@ -1,11 +1,20 @@
 //! Records the learner's work on the current step in the lesson's attempt.
 
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::teach::lesson::{self, Attempt, SavedRun, Submission};
+use netsplit_lab::teach::lesson::{self, Attempt, SavedRun, StepRecord, Submission};
 
 use super::model::ActiveLesson;
 
 impl ActiveLesson {
+    /// Returns whether the learner has answered a question, completed a step or looked at a solution.
+    pub(crate) fn has_progress(&self) -> bool {
+        self.attempt.steps.iter().any(|record| *record != StepRecord::default())
+    }
+
+    pub(super) fn clear_attempt(&mut self) {
+        self.attempt.steps.fill(StepRecord::default());
+    }
+
     /// Records an answer, unless the question has been answered before.
     pub fn record_answer(&mut self, answer: usize) {
         self.attempt.steps[self.step_index].first_answer.get_or_insert(answer as u32);

@@ -2,7 +2,7 @@
 //!
 //! A host page takes over by adding `progress=…` to the embed's URL, as a SCORM package does. The value is what
 //! the latest `progress` message contained, or empty. The browser's storage is then left alone, because several
-//! students may share the browser.
+//! students may share the browser. For the same reason, the reader of any other embed can start over.
 
 use std::cell::RefCell;
 
@@ -15,7 +15,7 @@ use super::model::ActiveLesson;
 use crate::session::work::kinds::WorkKind;
 use crate::session::work::lessons::{Progress, Score, lesson_key};
 use crate::session::work::merge::merge_attempts;
-use crate::session::work::storage;
+use crate::session::work::{device, storage};
 use crate::ui::browser;
 
 /// The maximum length of the state in a `progress` message. It is the limit of `cmi.suspend_data` in SCORM 1.2.
@@ -29,6 +29,11 @@ thread_local! {
 /// Returns whether the host page keeps the learner's work.
 pub fn is_hosted() -> bool {
     HOSTED_ATTEMPT.with_borrow(Option::is_some)
+}
+
+/// Returns whether this is an embed that keeps the learner's work in the browser.
+pub(crate) fn is_kept_by_embed() -> bool {
+    device::is_embedded() && !is_hosted()
 }
 
 /// Loads the progress through the course.
@@ -61,6 +66,25 @@ pub fn load(active: &mut ActiveLesson) -> usize {
         0 => steps_completed,
         next_step => next_step,
     }
+}
+
+/// Replaces an embed's attempt with the stored one, because the reader may have started over in another embed of the
+/// lesson. Call this before recording anything, or saving would bring the deleted answers back.
+pub(crate) fn refresh(active: &mut ActiveLesson) {
+    if is_kept_by_embed() {
+        active.clear_attempt();
+        load(active);
+    }
+}
+
+/// Deletes the learner's work in a lesson.
+pub(crate) fn forget(active: &mut ActiveLesson) {
+    let (key, mut progress) = key_and_progress(active);
+    progress.forget(&key);
+    // This comes first, because it makes room in a full storage.
+    storage::set(WorkKind::Attempt, &key, "");
+    storage::set(WorkKind::Lessons, "", &progress.serialize());
+    active.clear_attempt();
 }
 
 /// Saves the attempt, and updates the progress through the course.

@@ -1,6 +1,7 @@
 //! Starts a lesson when its scenario opens.
 
 use netsplit_lab::scenario::Scenario;
+use netsplit_lab::scenario::url_params::parameter;
 use netsplit_lab::teach::lesson;
 use netsplit_on_demand::{on_demand, part};
 
@@ -10,7 +11,8 @@ use crate::session::course::outline::suggestions_after;
 use crate::session::course::{settings, store};
 use crate::session::intent::mode::Mode;
 use crate::session::loading::parts::once_loaded;
-use crate::ui::browser::iframe;
+use crate::session::work::device;
+use crate::ui::browser::{self, iframe};
 
 /// Returns whether a document may have an interactive lesson, whose code is in the workbench's part.
 pub fn has_lesson(document: &Scenario) -> bool {
@@ -28,10 +30,20 @@ pub fn first_scenario(document: &Scenario) -> Scenario {
 pub fn resume_lesson(document: &Scenario) -> Option<ActiveLesson> {
     let mut active = ActiveLesson::new(document)?;
     let steps_completed = store::load(&mut active);
-    // Any other host page learns of answers and goals only as they happen, so its lesson starts over.
-    let reopens_result = store::is_hosted() || !iframe::is_framed();
-    active.resume(document.view.step, steps_completed, reopens_result);
+    // An embed's link is the same on every visit, so its step is only where the learner begins.
+    let step = document.view.step.map(|linked_step| {
+        if device::is_embedded() { active.first_open_step(steps_completed) } else { linked_step }
+    });
+    active.resume(step, steps_completed, !may_be_early_package(document));
     Some(active)
+}
+
+/// Returns whether the frame has the address of a SCORM package from before `progress=`. Such a package learns of
+/// answers and goals only as they happen, so a finished lesson has to start at its first step.
+fn may_be_early_package(document: &Scenario) -> bool {
+    let has_no_options =
+        ["theme", "scenario", "src"].iter().all(|name| parameter(&browser::url_suffix(), name).is_none());
+    iframe::is_framed() && !store::is_hosted() && document.view.step.is_none() && has_no_options
 }
 
 /// Adds the next lessons to the learner's own result card. An embed offers none.

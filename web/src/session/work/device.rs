@@ -12,6 +12,15 @@ use crate::ui::browser::{self, iframe};
 extern "C" {
     #[wasm_bindgen(js_namespace = ["navigator", "storage"], catch)]
     fn persist() -> Result<JsValue, JsValue>;
+
+    /// The only storage of an isolated embed, from `web/progress/frame.js`. It refuses any key but those of progress.
+    type ProgressStore;
+    #[wasm_bindgen(method)]
+    fn read(this: &ProgressStore, name: &str) -> Option<String>;
+    #[wasm_bindgen(method)]
+    fn write(this: &ProgressStore, name: &str, text: &str) -> bool;
+    #[wasm_bindgen(method, js_name = hasLateRefusal)]
+    fn has_late_refusal(this: &ProgressStore) -> bool;
 }
 
 thread_local! {
@@ -19,7 +28,7 @@ thread_local! {
     static HAS_ASKED_TO_PERSIST: Cell<bool> = const { Cell::new(false) };
 }
 
-pub(super) fn is_embedded() -> bool {
+pub(crate) fn is_embedded() -> bool {
     IS_EMBEDDED.with(bool::clone)
 }
 
@@ -43,12 +52,25 @@ fn local_storage() -> Option<Storage> {
     browser::window().local_storage().ok()?
 }
 
+fn progress_store() -> Option<ProgressStore> {
+    let store = js_sys::Reflect::get(&js_sys::global(), &"netsplitProgress".into()).ok()?;
+    store.is_object().then(|| store.unchecked_into())
+}
+
+/// Returns whether the host page of an embed could not store a text that [`write`] had accepted.
+pub(super) fn has_late_refusal() -> bool {
+    progress_store().is_some_and(|store| store.has_late_refusal())
+}
+
 pub(super) fn read(name: &str) -> Option<String> {
-    browser::storage_get(name)
+    progress_store().map_or_else(|| browser::storage_get(name), |store| store.read(name))
 }
 
 /// Stores or removes a text, and returns `None` if the browser refuses.
 pub(super) fn write(name: &str, text: Option<&str>) -> Option<()> {
+    if let Some(store) = progress_store() {
+        return store.write(name, text.unwrap_or_default()).then_some(());
+    }
     let storage = local_storage()?;
     text.map_or_else(|| storage.remove_item(name), |text| storage.set_item(name, text)).ok()
 }

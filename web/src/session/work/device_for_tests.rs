@@ -93,7 +93,7 @@ fn with_profile<T>(work: impl FnOnce(&mut Profile) -> T) -> T {
     PAGE.with_borrow(|page| work(&mut page.profile.lock().unwrap()))
 }
 
-pub(super) fn is_embedded() -> bool {
+pub(crate) fn is_embedded() -> bool {
     PAGE.with_borrow(|page| page.is_embedded)
 }
 
@@ -108,6 +108,10 @@ pub(super) fn encode_for_url(text: &str) -> String {
 
 pub(super) fn ask_to_persist() {
     with_profile(|profile| profile.is_persistent = true);
+}
+
+pub(super) fn has_late_refusal() -> bool {
+    false
 }
 
 pub(super) fn read(name: &str) -> Option<String> {

@@ -87,6 +87,12 @@ impl Progress {
         }
     }
 
+    /// Removes the record with this key, and those under a former title from which it would be restored.
+    pub(crate) fn forget(&mut self, key: &str) {
+        let is_former = |other: &str| lesson_for_key(other).is_some_and(|lesson| lesson.id == key);
+        self.0.retain(|record| record.key != key && !is_former(&record.key));
+    }
+
     /// Records everything in `other`.
     pub(crate) fn merge(&mut self, other: &Self) {
         other.0.iter().for_each(|record| self.record(&record.key, record.steps_completed, record.best_score));

@@ -1,6 +1,7 @@
 //! Texts in `localStorage`, by key. A text that the browser refuses stays in memory, from where it can be downloaded.
 //!
-//! An embed writes under a prefix of its own, so it never changes the reader's work. An empty text counts as missing.
+//! An embed writes under a prefix of its own, so it never changes the reader's work. If it is isolated from its host
+//! page, `web/progress` lets it read and write only the progress under that prefix. An empty text counts as missing.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -84,6 +85,13 @@ pub(super) fn refused_keys() -> Vec<String> {
 
 pub(crate) fn is_refused(key: &str) -> bool {
     REFUSED.with_borrow(|refused| refused.contains_key(key))
+}
+
+/// Returns whether some of the answers in a lesson, a story or a set of problems are not stored.
+pub(crate) fn has_refused_answers() -> bool {
+    let has_answers =
+        |key: &String| matches!(WorkKind::split(key), Some((WorkKind::Attempt | WorkKind::Set, _)));
+    refused_keys().iter().any(has_answers) || device::has_late_refusal()
 }
 
 /// Returns whether another tab has written to a key since this tab's text was refused.

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use super::item::{Item, Kind};
 use super::kinds::WorkKind;
-use super::{bookmark, migrate, storage};
+use super::{bookmark, device, migrate, storage};
 
 thread_local! {
     /// The items as this tab last opened or saved them.
@@ -129,7 +129,10 @@ pub(crate) fn reconcile(name: &str, old: Option<&str>, new: Option<&str>) -> Opt
     let key = storage::key_of(name)?;
     let (kind, id) = WorkKind::split(key)?;
     let WorkKind::Item(item_kind) = kind else {
-        // Whatever was removed stays removed.
+        // Whatever was removed stays removed, such as a lesson's record after the reader of an embed has started over.
+        if kind == WorkKind::Lessons && device::is_embedded() {
+            return None;
+        }
         storage::get(key)?;
         storage::merge(kind, id, old.or(new)?);
         return Some(());

@@ -7,8 +7,8 @@ use super::dom::{El, el};
 use super::icons::icon;
 use crate::ui::browser;
 
-/// The attributes of a snippet's iframe. The HTTP cache needs `allow-same-origin`, which `web/boot.js` removes if it
-/// would give the embed access to the host page.
+/// The attributes of a snippet's iframe. The HTTP cache and the reader's progress need `allow-same-origin`, which
+/// `web/boot.js` removes if it would give the embed access to the host page.
 /// "Open in netsplit" needs the popups, and "Copy result link" needs the clipboard.
 pub(crate) const IFRAME_PERMISSIONS: &str = concat!(
     "sandbox=\"allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox\" ",

@@ -159,7 +159,7 @@ function openLesson() {
   frame.title = document.title;
   frame.allow = 'clipboard-write';
   frame.setAttribute('sandbox', 'allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox');
-  // Without an LMS, as in a preview from disk, the lesson's progress is not saved.
+  // Without an LMS, as in a preview from disk, the lesson keeps its progress in the browser, like any embed.
   frame.src = `${document.body.dataset.lesson}${lms ? `&progress=${state}` : ''}`;
   window.onmessage = ({ source, data, ports }) => {
     if (source !== frame.contentWindow || data?.ns !== 'netsplit/1') return;
