@@ -42,7 +42,10 @@ async function untilStored(reader, work) {
   const stored = () => JSON.stringify(Object.entries(localStorage).filter(([name]) => /attempt|set/.test(name)).sort());
   const earlier = await reader.evaluate(stored);
   await work();
-  while (await reader.evaluate(stored) === earlier) await reader.waitForTimeout(50);
+  for (let tries = 0; await reader.evaluate(stored) === earlier; tries += 1) {
+    assert.ok(tries < 200, 'nothing was stored');
+    await reader.waitForTimeout(50);
+  }
 }
 
 /** Opens a page for the course, and beside it one that can read netsplit's storage. */
