@@ -117,17 +117,10 @@ fn every_override_changes_some_run_or_is_reported() {
                 break;
             }
         }
-        let before = ignored.len(); // TMP
         for (kind, ids) in search.unproven.iter().filter(|(_, ids)| !ids.is_empty()) {
             ignored.push(format!("{}: {ids:?} on {}1 and its like", algorithm.id, kind.prefix));
         }
         ignored.extend(search.unseen_roles().map(|role| format!("{}: no trial has a {role}", algorithm.id)));
-        eprintln!(
-            "{} {:?} {:?}",
-            algorithm.id,
-            std::time::SystemTime::UNIX_EPOCH.elapsed().unwrap().as_secs() % 10000,
-            &ignored[before..]
-        ); // TMP
     }
     assert!(
         ignored.is_empty(),

@@ -97,11 +97,6 @@ fn every_shared_field_changes_some_run_or_is_reported() {
     let mut found = Vec::new();
     for algorithm in trials::algorithms() {
         let mistakes = mistakes(&trials_of(&trials::calm(algorithm)));
-        eprintln!(
-            "{} {:?} {mistakes:?}",
-            algorithm.id,
-            std::time::SystemTime::UNIX_EPOCH.elapsed().unwrap().as_secs() % 10000
-        ); // TMP
         found.extend(mistakes.iter().map(|mistake| format!("{}: {mistake}", algorithm.id)));
     }
     assert!(found.is_empty(), "{found:#?}");
@@ -109,7 +104,8 @@ fn every_shared_field_changes_some_run_or_is_reported() {
 
 #[test]
 fn a_program_reports_the_workload_fields_that_its_clients_do_not_follow() {
-    let document = to_value(&systems::user_code());
+    let program = systems::defaults().into_iter().find(|scenario| scenario.system.code.is_some());
+    let document = to_value(&program.expect("a program"));
     for field in fields().iter().filter(|field| field.section == "workload") {
         let Some(run) = trials::open(&field.set_in(&document)) else { continue };
         let is_followed = ["clients", "rate", "start", "stop", "warm_up"].contains(&field.name.as_str());
