@@ -55,7 +55,7 @@ const BALANCER_SETTINGS: &str = r#"
 [{"lb_policy": "RING_HASH", "hash_balance_factor": 150}, "bounded_hash", {"load_bound": 150}]
 [{"circuit_breakers": {"thresholds": [{"priority": "DEFAULT", "max_requests": 9, "retry_budget": {"budget_percent": {"value": 25}}}]}}, "round_robin", {"max_open": 9, "retry_budget": 25, "retry_open": 3}]
 [{"outlier_detection": {"interval": "0.5s", "enforcing_success_rate": 0}}, "round_robin", {"outlier_interval": "500ms", "outlier_errors": 5, "outlier_success": 0}]
-[{"health_checks": [{"interval": "1s", "timeout": "0.25s", "http_health_check": {"path": "/"}}]}, "round_robin", {"check_interval": "1s", "check_timeout": "250ms", "check_kind": "shallow"}]
+[{"health_checks": [{"interval": "1s", "timeout": "0.25s", "http_health_check": {"path": "/"}}]}, "round_robin", {"check_interval": "1s", "check_timeout": "0.25s", "check_kind": "shallow"}]
 [{"retry_policy.retry_back_off.base_interval": "0.1s"}, "round_robin", {"retry_backoff": "50ms"}]
 [{"retry_on": "connect-failure, 503", "retry_refused": false}, "round_robin", {"retry_on": "error", "retries": 1, "retry_refused": false, "retry_connect_timeout": true, "retry_reset": false, "retry_response_timeout": false}]
 "#;
@@ -211,9 +211,9 @@ fn a_comparison_and_a_replay_can_choose_the_algorithm() {
     let story = |change: Value| {
         let mut replay = change.clone();
         replay["moments"] = moments.clone();
-        read(
-            json!({"system": "nginx", "compare": change, "moments": moments, "ending": {"headline": "Done", "replay": replay}}),
-        )
+        (replay["headline"], replay["cause"]) = (json!("Done again"), json!("The run ended."));
+        let ending = json!({"headline": "Done", "cause": "The run ended.", "replay": replay});
+        read(json!({"system": "nginx", "compare": change, "moments": moments, "ending": ending}))
     };
     assert_eq!(
         story(json!({"params": {"ip_hash": true}})),
@@ -242,5 +242,8 @@ fn a_designs_balancer_takes_directives_in_its_parameters_and_in_overrides() {
     );
     let unmodeled = json!({"lb.dns_refresh_rate": "5s"}).as_object().expect("an object").clone();
     let problems = with_settings(&ring, unmodeled).expect_err("not modeled").to_string();
-    assert!(problems.contains("lb.dns_refresh_rate") && problems.contains("exists in Envoy"), "{problems}");
+    assert!(
+        problems.contains("params.dns_refresh_rate") && problems.contains("exists in Envoy"),
+        "{problems}"
+    );
 }

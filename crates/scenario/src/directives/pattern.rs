@@ -126,9 +126,9 @@ impl Pattern {
         self.path.iter().rev().skip(1).flat_map(|block| block.split('|'))
     }
 
-    /// Returns the pattern without the directive's name.
-    pub(crate) fn arguments_text(&self) -> String {
-        self.arguments.join(" ")
+    /// Returns the alternatives for the first argument. A directive that has none takes the value `true`.
+    pub(crate) fn first_arguments(&self) -> impl Iterator<Item = &str> {
+        self.arguments.first().map_or("true", String::as_str).split('|')
     }
 }
 
@@ -158,6 +158,6 @@ impl Field for Pattern {
     }
 
     fn write(&mut self) -> Value {
-        format!("{} {}", self.path.join("."), self.arguments_text()).trim_end().into()
+        format!("{} {}", self.path.join("."), self.arguments.join(" ")).trim_end().into()
     }
 }

@@ -13,12 +13,12 @@ use crate::run::validation;
 /// Fails if a name or a value is invalid.
 pub fn with_settings(scenario: &Scenario, mut settings: Map<String, Value>) -> Result<Scenario, Problems> {
     let mut scenario = scenario.clone();
+    validate::apply_directives(&mut scenario, &mut settings, catalog())?;
     if scenario.is_design() {
         // Whether a name is valid depends on the parts, so validate the whole design.
         scenario.system.params.extend(settings);
         return validate(to_value(&scenario), catalog());
     }
-    validate::apply_directives(&mut scenario, &mut settings, catalog())?;
     // Validating a minimal scenario checks the values and translates product names to netsplit's.
     let mut document = serde_json::json!({"system": {"pattern": scenario.system.pattern, "algorithm": scenario.system.algorithm}});
     document["system"]["params"] = settings.into();

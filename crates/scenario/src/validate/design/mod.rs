@@ -16,9 +16,9 @@ mod traffic;
 use super::ProblemMessage;
 use super::format::field_path;
 use super::validator::Validator;
-use crate::Duration;
 use crate::design::overrides::{self, Override};
 use crate::design::{ALGORITHM, Design, DesignCatalog, PATTERN, SYSTEMS};
+use crate::{Duration, Scenario};
 use netsplit_on_demand::{on_demand, part};
 use serde_json::{Map, Value, json};
 use std::rc::Rc;
@@ -39,6 +39,17 @@ pub(super) fn expand(validator: &mut Validator<'_>, document: &mut Value) {
     let mut steps = document["lesson"]["steps"].as_array().into_iter().flatten();
     if has_design(document) || steps.any(|step| has_design(&step["run"])) {
         on_demand!(part::DESIGN, shorthand::expand_document(validator, document));
+    }
+}
+
+/// If the scenario is a design, translates the product names in new overrides for it.
+pub(super) fn expand_overrides(
+    validator: &Validator<'_>,
+    scenario: &Scenario,
+    overrides: &mut Map<String, Value>,
+) {
+    if scenario.is_design() {
+        on_demand!(part::DESIGN, shorthand::expand_overrides(validator, scenario, overrides));
     }
 }
 

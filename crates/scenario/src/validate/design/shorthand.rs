@@ -8,7 +8,7 @@ use crate::validate::ProblemMessage;
 use crate::validate::format::field_path;
 use crate::validate::shorthand::PRESET;
 use crate::validate::validator::Validator;
-use crate::{Duration, json};
+use crate::{Duration, Scenario, json, to_value};
 use netsplit_on_demand::{on_demand, part};
 use serde_json::{Map, Value};
 
@@ -40,6 +40,24 @@ pub(super) fn expand_document(validator: &mut Validator<'_>, document: &mut Valu
         if let Some(solution) = step.pointer_mut("/goal/solution") {
             validator.expand_design(&format!("{path}.goal.solution"), solution, &active_system);
         }
+    }
+}
+
+/// Once an override is in its part, nothing says that it is newer than the part's other settings, so it has to be
+/// translated first. Invalid overrides stay as they are, for validation to report in their parts.
+pub(super) fn expand_overrides(
+    validator: &Validator<'_>,
+    scenario: &Scenario,
+    overrides: &mut Map<String, Value>,
+) {
+    let Some(design) = scenario.design() else { return };
+    let mut inherited = Value::Null;
+    inherited["params"][SYSTEMS] = to_value(&design.parts);
+    let (mut nested, mut expanded) = (validator.nested(), overrides.clone());
+    nested.has_checks = validator.has_checks;
+    nested.expand_design_params("system.params", SYSTEMS, &mut expanded, &inherited);
+    if nested.problems.is_empty() {
+        *overrides = expanded;
     }
 }
 

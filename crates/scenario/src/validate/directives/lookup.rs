@@ -82,7 +82,6 @@ impl<'t> Lookup<'t> {
             return self.directives.push(Directive { path: path.to_owned(), line, rules });
         }
         let forms = self.modeled_forms(&line.name);
-        let forms = distinct(as_strs(&forms));
         if let Some(entry) = unmodeled.first() {
             report_unmodeled(validator, path, &line, entry, &forms);
         } else if is_accepted_name || forms.is_empty() {
@@ -131,12 +130,10 @@ impl<'t> Lookup<'t> {
         self.table.rules().filter(|rule| rule.line.captures(line).is_some()).collect()
     }
 
-    /// Returns the arguments with which a directive is modeled.
-    fn modeled_forms(&self, name: &str) -> Vec<String> {
+    /// Returns the first arguments with which a directive is modeled.
+    fn modeled_forms(&self, name: &str) -> Vec<&'t str> {
         let patterns = self.table.rules().map(|rule| &rule.line).filter(|pattern| pattern.has_name(name));
-        patterns
-            .map(|it| if it.argument_count() == 0 { "true".to_owned() } else { it.arguments_text() })
-            .collect()
+        distinct(patterns.flat_map(Pattern::first_arguments).collect())
     }
 }
 

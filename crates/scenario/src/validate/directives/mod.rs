@@ -31,11 +31,12 @@ pub fn apply_directives(
     settings: &mut Map<String, Value>,
     catalogue: &Catalogue,
 ) -> Result<(), Problems> {
+    let mut validator = Validator::new(catalogue);
+    validator.has_checks = super::has_checks();
+    super::design::expand_overrides(&validator, scenario, settings);
     let system = &mut scenario.system;
     let id = settings.get(ALGORITHM).and_then(Value::as_str).unwrap_or(&system.algorithm);
     let Some((_, algorithm)) = find_system(catalogue, id) else { return Ok(()) };
-    let mut validator = Validator::new(catalogue);
-    validator.has_checks = super::has_checks();
     let inherited = system.params.clone().into_iter().collect();
     let chosen = validator.translate_directives("system.params", settings, &inherited, algorithm);
     if !validator.problems.is_empty() {
