@@ -3,7 +3,7 @@
 //! Spelling cannot tell a person, a tenant or a token from an unusual route. Every unknown segment therefore becomes
 //! `{id}`, because a merged endpoint does less harm than a leak.
 
-use super::route_words::{is_route_word, is_verb};
+use super::route_words::{is_route_word, is_verb, is_version};
 use crate::read::host::is_domain;
 use std::collections::BTreeSet;
 
@@ -21,19 +21,18 @@ pub(super) fn public_name(name: &str, services: &BTreeSet<String>) -> String {
         let (segment, separator) = piece.split_at(piece.trim_end_matches(SEPARATORS).len());
         let is_parameter = result.ends_with("/:") && is_identifier(segment);
         let is_public =
-            is_parameter || services.contains(&segment.to_lowercase()) || is_route_segment(segment);
+            is_parameter || services.contains(&segment.to_lowercase()) || is_route_segment(segment, services);
         result.extend([if is_public { segment } else { "{id}" }, separator]);
     }
     result
 }
 
-fn is_route_segment(segment: &str) -> bool {
-    let is_versioned = |words: &[String]| words[0].starts_with('v') && is_route_word(&words[0]);
+fn is_route_segment(segment: &str, services: &BTreeSet<String>) -> bool {
     let words = words(segment);
     // The second part of `v1.2` is a number, which is an id anywhere else.
-    let is_public = |word: &String| {
-        is_route_word(word) || word.len() == 1 && word.parse::<u8>().is_ok() && is_versioned(&words)
-    };
+    let is_minor_version =
+        |word: &str| word.len() == 1 && word.parse::<u8>().is_ok() && is_version(&words[0]);
+    let is_public = |word: &String| is_route_word(word) || services.contains(word) || is_minor_version(word);
     segment.is_ascii() && !segment.starts_with('~') && !is_domain(segment) && words.iter().all(is_public)
 }
 

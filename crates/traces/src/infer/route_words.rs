@@ -102,7 +102,7 @@ fn is_listed(word: &str) -> bool {
 }
 
 /// Recognizes `v2` and `v1beta1`.
-fn is_version(word: &str) -> bool {
+pub(super) fn is_version(word: &str) -> bool {
     word.strip_prefix('v')
         .is_some_and(|rest| rest.replace("alpha", "").replace("beta", "").parse::<u8>().is_ok())
 }

@@ -6,6 +6,9 @@ const NOT_DOMAINS: &str = "\
     cancel create delete destroy edit execute fetch find get handle index list load process publish query receive \
     remove send submit update validate write";
 
+/// The words that a consumer puts before its subject, as in `process.orders`.
+const MESSAGING_VERBS: [&str; 3] = ["consume", "process", "receive"];
+
 /// Recognizes `admin.corp.io` and `10.0.0.1`, but not `robots.txt`, `orders.create`, `shop.Cart` or `v1.2`.
 pub(crate) fn is_domain(text: &str) -> bool {
     let text = text.trim_end_matches('.');
@@ -18,6 +21,7 @@ pub(crate) fn is_domain(text: &str) -> bool {
     text.split('.').all(is_label)
         && !is_camel_case
         && !is_version
+        && !MESSAGING_VERBS.contains(&rest)
         && NOT_DOMAINS.split(' ').all(|ending| ending != last)
 }
 

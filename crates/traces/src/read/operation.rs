@@ -34,7 +34,7 @@ fn without_arguments(name: &str) -> &str {
             // Routes have these in `(?P<id>…)` and `{id?}`.
             "?" => !before.ends_with('(') && !after.starts_with('}'),
             // Rails names an action `UsersController#show` or `admin/users#show`.
-            "#" => before.starts_with('/') || before.contains(" /") || before.contains("://"),
+            "#" => before.split(' ').any(|word| without_host(word).starts_with('/')),
             _ => true,
         }
     });

@@ -132,6 +132,7 @@ fn routes_methods_and_services_keep_unusual_words() {
         ("laden.kassenservice/zahle", json!({}), "laden.kassenservice/zahle"),
         ("KassenController#zahle", json!({}), "KassenController#zahle"),
         ("findKasse", json!({}), "findKasse"),
+        ("process.lager", json!({}), "process.lager"),
         ("GET /lager/items", json!({}), "GET /lager/items"),
         ("GET /warenkorb/items", json!({}), "GET /{id}/items"),
         ("ann /cart", json!({"http.route": "/cart"}), "{id} /cart"),
