@@ -37,8 +37,8 @@ explain-fix = Mit { $settings } tritt die Verletzung in einer Wiederholung nicht
 explain-fix-this-run = Mit { $settings } tritt die Verletzung in einer Wiederholung nicht auf. In anderen Läufen kann sie weiterhin vorkommen.
 explain-fix-bug = Dieser Lauf enthält den eingebauten Fehler „{ $bug }“. In einer Wiederholung ohne ihn tritt die Verletzung nicht auf.
 explain-fix-gives-up = Dafür { $count ->
-    [one] entfällt eine andere Garantie
-   *[other] entfallen { $count } andere Garantien
+    [one] entfällt diese Garantie
+   *[other] entfallen diese Garantien
 }: { $guarantees }
 explain-fix-violates = Anders als der ursprüngliche Lauf verletzt die Wiederholung { $guarantees }.
 explain-fix-none = { $count ->

@@ -129,6 +129,10 @@ review-sizing-pending = Die Größen sind noch nicht bekannt.
 review-sizing-no-services = Der Entwurf hat keine Dienste, die sich dimensionieren lassen.
 review-sizing-failed = Die Prüfung konnte für diese Last keine Größen bestätigen. { $why }
 review-sizing-takeover-failed = Es wurden aber keine Größen gefunden, mit denen die Region von { $part } diese Last übernehmen kann. { $why }
+review-sizing-side-effects = Bei der heutigen Last verletzen die Größen mit Reserve allerdings { $count ->
+        [one] eine Garantie
+       *[other] { $count } Garantien
+    }: { $findings }.
 review-sizing-too-busy = Ein Dienst blieb über der maximalen Auslastung.
 review-sizing-result = Bei den Größen ohne Reserve liegt p99 bei **{ $latency }** und die Fehlerquote bei **{ $errors }**.
 review-sizing-flags = Zum Übernehmen dieser Größen: { $flags }

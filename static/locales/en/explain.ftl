@@ -42,8 +42,8 @@ explain-fix = With { $settings }, the violation does not occur in a replay.
 explain-fix-this-run = With { $settings }, the violation does not occur in a replay, although other runs may still have it.
 explain-fix-bug = This run has the planted bug “{ $bug }”. In a replay without the bug, the violation does not occur.
 explain-fix-gives-up = That setting gives up { $count ->
-    [one] another guarantee
-   *[other] { $count } other guarantees
+    [one] this guarantee
+   *[other] these guarantees
 }: { $guarantees }
 explain-fix-violates = The replay violates { $guarantees }, which the original run does not.
 explain-fix-none = { $count ->

@@ -134,6 +134,10 @@ review-sizing-pending = The sizes are not known yet.
 review-sizing-no-services = The design has no services to size.
 review-sizing-failed = The review could not confirm any sizes for this load. { $why }
 review-sizing-takeover-failed = However, the review found no sizes with which the region of { $part } can take over this load. { $why }
+review-sizing-side-effects = However, at today’s load, the sizes with a spare violate { $count ->
+        [one] a guarantee
+       *[other] { $count } guarantees
+    }: { $findings }.
 review-sizing-too-busy = A service stayed above the maximum utilization.
 review-sizing-result = At the sizes without a spare, p99 is **{ $latency }** and errors are **{ $errors }**.
 review-sizing-flags = To apply these sizes: { $flags }

@@ -37,8 +37,8 @@ explain-fix = Con { $settings }, la violación no ocurre al repetir la ejecució
 explain-fix-this-run = Con { $settings }, la violación no ocurre al repetir la ejecución, aunque puede ocurrir en otras.
 explain-fix-bug = Esta ejecución tiene el error intencionado «{ $bug }». Al repetirla sin él, la violación no ocurre.
 explain-fix-gives-up = A cambio { $count ->
-    [one] se pierde otra garantía
-   *[other] se pierden otras { $count } garantías
+    [one] se pierde esta garantía
+   *[other] se pierden estas garantías
 }: { $guarantees }
 explain-fix-violates = A diferencia de la ejecución original, la repetición viola { $guarantees }.
 explain-fix-none = { $count ->

@@ -129,6 +129,10 @@ review-sizing-pending = Aún no se conocen los tamaños.
 review-sizing-no-services = El diseño no tiene servicios que dimensionar.
 review-sizing-failed = La revisión no pudo confirmar ningún tamaño para esta carga. { $why }
 review-sizing-takeover-failed = Sin embargo, no se encontraron tamaños con los que la región de { $part } pueda asumir esta carga. { $why }
+review-sizing-side-effects = Sin embargo, con la carga actual, los tamaños con reserva violan { $count ->
+        [one] una garantía
+       *[other] { $count } garantías
+    }: { $findings }.
 review-sizing-too-busy = Un servicio siguió por encima de la utilización máxima.
 review-sizing-result = Con los tamaños sin reserva, el p99 es de **{ $latency }** y hay un **{ $errors }** de errores.
 review-sizing-flags = Para aplicar estos tamaños: { $flags }

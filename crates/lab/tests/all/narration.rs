@@ -166,6 +166,26 @@ fn the_numbers_of_a_report_are_those_of_the_run() {
 }
 
 #[test]
+fn a_what_if_names_the_guarantees_that_it_gives_up() {
+    let document = json!({
+        "duration": "10s",
+        "system": {"algorithm": "single_leader", "params": {"replication": "synchronous"}},
+        "faults": [{"at": "2s", "kind": "crash", "nodes": ["n2", "n3"]}],
+    });
+    let scenario = netsplit_lab::scenario::validate(document, netsplit_lab::catalog::declarations::catalog());
+    let explanation = report(&scenario.expect("valid"), &Question::LastFault, 10 * SECOND);
+    let trade_off = &explanation.what_if[0].trade_off;
+    assert!(
+        trade_off.starts_with("A failover can lose acknowledged writes. That setting gives up"),
+        "{explanation}"
+    );
+    assert!(
+        trade_off.contains("“An acknowledged write is never lost, even in a failover.”"),
+        "{explanation}"
+    );
+}
+
+#[test]
 fn a_what_if_is_measured_and_names_its_price() {
     let scenario = leader_crash("kafka");
     let original = report(&scenario, &Question::LastFault, 20 * SECOND);

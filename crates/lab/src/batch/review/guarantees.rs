@@ -39,6 +39,15 @@ pub(super) fn violated(experiment: &Experiment, run: &RunId) -> Vec<ViolatedGuar
 
 /// Warns about the guarantees that a change violates, if they held without it or were violated clearly less often.
 pub(super) fn side_effects(original: &JobResult, changed: &JobResult) -> Option<String> {
+    describe_side_effects("review-side-effects", original, changed)
+}
+
+/// Like [`side_effects`], with another message.
+pub(super) fn describe_side_effects(
+    message_id: &str,
+    original: &JobResult,
+    changed: &JobResult,
+) -> Option<String> {
     let count_before = |id: &str| {
         original.violated_guarantees.iter().find(|it| it.id == id).map(|guarantee| guarantee.count)
     };
@@ -47,7 +56,7 @@ pub(super) fn side_effects(original: &JobResult, changed: &JobResult) -> Option<
     let findings: Vec<&str> =
         changed.violated_guarantees.iter().filter(is_worse).map(|it| it.text.as_str()).collect();
     let args = [("count", findings.len().to_string()), ("findings", findings.join("; "))];
-    (!findings.is_empty()).then(|| translate("review-side-effects", &args))
+    (!findings.is_empty()).then(|| translate(message_id, &args))
 }
 
 fn is_reported(result: &CheckResult) -> bool {

@@ -8,7 +8,7 @@
 mod search;
 
 use super::Options;
-use super::guarantees::side_effects;
+use super::guarantees::describe_side_effects;
 use super::job::{Case, Fixed, JobResult, Load};
 use super::report::{ServiceSize, Sizing};
 use super::results::{Lookup, Runs};
@@ -105,7 +105,7 @@ fn with_side_effects(mut sizing: Sizing, lookup: &mut Lookup<'_>) -> Option<Sizi
         return None;
     }
     if let (Some(original), Some(resized)) = (before.finished.first(), after.finished.first())
-        && let Some(warning) = side_effects(original, resized)
+        && let Some(warning) = describe_side_effects("review-sizing-side-effects", original, resized)
     {
         sizing.summary.append_plain(&warning);
     }

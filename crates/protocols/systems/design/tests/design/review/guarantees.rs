@@ -103,3 +103,16 @@ fn advice_that_charges_customers_twice_says_so() {
     );
     assert!(orders > 0 && power_cut.explanation.contains(&advice), "{power_cut:?}");
 }
+
+#[test]
+fn sizes_that_charge_customers_twice_say_so() {
+    // A single worker never makes a call wait for another, so none times out.
+    let objectives = json!(["p90 < 2s", "errors < 20%"]);
+    let mut document = single(json!({"rate": 2}), json!({"workers": 1, "work": "1ms"}), objectives);
+    document["systems"][1]["steps"] = json!([{"do": "call", "to": "pay", "timeout": "200ms", "retries": 1}]);
+    let params = json!({"work": "150ms", "workers": 1});
+    add_parts(&mut document, [json!({"name": "pay", "system": "api", "params": params})]);
+    let summary = complete(&document, 1).1.sizing.summary.to_string();
+    assert!(summary.contains("the sizes with a spare violate a guarantee: "), "{summary}");
+    assert!(summary.ends_with(" orders are charged more than once."), "{summary}");
+}
