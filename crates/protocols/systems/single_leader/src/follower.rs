@@ -44,6 +44,9 @@ impl Server {
         if self.matched >= position.total {
             self.record_caught_up(position.sent_at, ctx);
         }
+        if self.excess_lag.is_some() {
+            self.excess_lag = self.lag_over_limit(ctx.clock());
+        }
     }
 
     fn follow(&mut self, leader: NodeId, epoch: u64, ctx: &mut Ctx<'_, Self>) {
@@ -68,7 +71,6 @@ impl Server {
     ) {
         let AppendPosition { after, after_epoch, total, .. } = position;
         self.learn_leader_position(LeaderPosition { epoch: position.epoch, length: total });
-        self.excess_lag = None;
         self.last_leader_contact = ctx.elapsed();
         self.last_heartbeat.0 = ctx.elapsed();
         if !self.rules.is_classic {

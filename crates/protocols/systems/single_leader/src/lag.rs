@@ -63,12 +63,16 @@ impl Server {
 
     /// Returns whether this server's lag allows an automatic promotion, and reports it if not.
     pub(super) fn passes_lag_check(&mut self, ctx: &mut Ctx<'_, Self>) -> bool {
-        // A restarted leader only resumes.
-        self.excess_lag = self.excess_bytes().or(self.excess_time(ctx.clock())).filter(|_| !self.was_leader);
+        self.excess_lag = self.lag_over_limit(ctx.clock());
         if let Some(lag) = self.excess_lag {
             ctx.note(|| lag.text("sl-lags-bytes", "sl-lags-time"));
         }
         self.excess_lag.is_none()
+    }
+
+    pub(super) fn lag_over_limit(&self, clock: Nanos) -> Option<ExcessLag> {
+        // A restarted leader only resumes.
+        self.excess_bytes().or(self.excess_time(clock)).filter(|_| !self.was_leader)
     }
 
     fn excess_bytes(&self) -> Option<ExcessLag> {

@@ -124,7 +124,7 @@ pub struct Server {
     pub(super) leader_position: LeaderPosition,
     /// The last time, by the leader's clock, at which it had the leader's whole log. It is kept only with a `max_lag_time`.
     pub(super) caught_up_at: Nanos,
-    /// The lag that has kept it from taking over, until it hears from a leader again.
+    /// The lag that has kept it from taking over, until it has caught up.
     pub(super) excess_lag: Option<ExcessLag>,
     /// The number of acknowledged writes that this server has discarded.
     pub lost: u64,

@@ -6,10 +6,10 @@ use netsplit_sim::time::SECOND;
 use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
 
-/// The leader's links to these followers are nearly blocked from 2 s on, and it crashes at 8 s.
+/// These followers are down from 2 s until just after the leader has crashed, at 8 s.
 fn lagging(followers: &[&str], params: &Value) -> Value {
-    let throttle = |node| json!({"at": "2s", "for": "6s", "kind": "bandwidth", "link": format!("n1>{node}"), "bytes_per_s": 300});
-    let mut faults = Vec::from_iter(followers.iter().map(throttle));
+    let outage = |node: &&str| json!({"at": "2s", "for": "6500ms", "kind": "crash", "node": node});
+    let mut faults = Vec::from_iter(followers.iter().map(outage));
     faults.push(json!({"at": "8s", "kind": "crash", "node": "n1", "host": true}));
     json!({
         "duration": "25s",
@@ -39,8 +39,8 @@ fn serves_again(run: &Experiment) -> bool {
 #[test]
 fn lagging_followers_wait_for_an_operator() {
     for params in limits() {
-        let mut run = documents::run_until(&lagging(&["n2", "n3"], &params), 18 * SECOND);
-        assert_eq!((results::successes(&run, 9..18), lost_writes(&run)), (0, 0), "{params}");
+        let mut run = documents::run_until(&lagging(&["n2", "n3"], &params), 19 * SECOND);
+        assert_eq!((results::successes(&run, 9..19), lost_writes(&run)), (0, 0), "{params}");
         assert!(results::first_logged(&run, "n2", "and the limit is").is_some(), "{params}");
         let text = caption(&run).statement.text;
         assert!(text.starts_with("No follower is promoted, because"), "{params}: {text}");
@@ -80,14 +80,21 @@ fn the_old_leader_resumes_and_nothing_is_lost() {
 }
 
 #[test]
-fn a_restarted_follower_is_judged_by_how_long_it_was_down() {
+fn a_follower_that_was_up_to_date_is_promoted_after_a_restart() {
     for params in [json!({"max_lag": 1024}), json!({"max_lag_time": "7s"})] {
-        for (down_at, length, is_promoted) in [("2s", "7s", false), ("8.5s", "500ms", true)] {
-            let mut document = lagging(&[], &params);
-            document["system"]["nodes"] = json!(2);
-            let outage = json!({"at": down_at, "for": length, "kind": "crash", "node": "n2"});
-            document["faults"].as_array_mut().expect("a list").push(outage);
-            assert_eq!(serves_again(&documents::run(&document)), is_promoted, "{params}, {down_at}");
-        }
+        let mut document = lagging(&["n2"], &params);
+        document["system"]["nodes"] = json!(2);
+        (document["faults"][0]["at"], document["faults"][0]["for"]) = (json!("8.5s"), json!("500ms"));
+        assert!(serves_again(&documents::run(&document)), "{params}");
     }
+}
+
+#[test]
+fn late_messages_from_the_dead_leader_do_not_hide_the_remedy() {
+    let mut document = lagging(&["n2"], &json!({"max_lag": 1024}));
+    document["system"]["nodes"] = json!(2);
+    document["faults"][0] =
+        json!({"at": "2s", "for": "6s", "kind": "bandwidth", "link": "n1>n2", "bytes_per_s": 300});
+    let run = documents::run(&document);
+    assert!(!serves_again(&run) && run.checks().remedy().is_some());
 }
