@@ -363,6 +363,7 @@ impl Node for Server {
         let is_spare = self.id >= self.plan.first && disk.saved.is_none();
         if ctx.incarnation() > 0 {
             self.recall(disk);
+            self.peers.iter_mut().for_each(|(_, peer)| peer.has_link = false);
             self.is_cluster_ok = false;
             self.data.reset_replication(u64::from(self.id + 1) << 40 | u64::from(ctx.incarnation()) << 32);
         }
