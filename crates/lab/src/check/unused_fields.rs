@@ -1,6 +1,6 @@
 //! Warnings about the fields of `workload` and `network` that a run does not use.
 
-use netsplit_protocols::parts::operations::Object;
+use netsplit_protocols::parts::operations::{Model, Object};
 use netsplit_scenario::{Mode, Scenario, to_value};
 use netsplit_sim::history::Function;
 
@@ -8,6 +8,7 @@ use crate::catalog::defaults::{default_scenario, workbench_scenario};
 use crate::catalog::no_op_faults::no_op_reason;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
+use crate::run::figure_defaults;
 
 /// The fields that shape a fixed workload.
 const FIXED_WORKLOAD_FIELDS: [&str; 5] = ["clients", "rate", "start", "stop", "warm_up"];
@@ -53,10 +54,14 @@ fn workload_warnings(experiment: &Experiment) -> Vec<String> {
     chosen_workload_fields(&experiment.scenario).iter().filter_map(warning).collect()
 }
 
-/// The fields whose values the author chose. A document that started as one of netsplit's new scenarios also has their values.
+/// The fields whose values the author chose. A document that started as a new scenario or a figure also has netsplit's values.
 fn chosen_workload_fields(scenario: &Scenario) -> Vec<String> {
     let (pattern, algorithm) = (&scenario.system.pattern, &scenario.system.algorithm);
-    let starters = [default_scenario(pattern, algorithm), workbench_scenario(pattern, algorithm)];
+    let starters = [
+        default_scenario(pattern, algorithm),
+        workbench_scenario(pattern, algorithm),
+        figure_defaults::defaults(scenario),
+    ];
     let suggestions = starters.map(|starter| to_value(&starter.workload));
     // This leaves out the fields that have their default values.
     let workload = to_value(&scenario.workload);
@@ -68,22 +73,36 @@ fn chosen_workload_fields(scenario: &Scenario) -> Vec<String> {
 fn workload_reason(experiment: &Experiment, field: &str) -> Option<Reason> {
     let (workload, instance) = (&experiment.scenario.workload, experiment.instance());
     let uses = (instance.algorithm().uses)(instance.settings());
+    let objects = instance.algorithm().operations;
     match field {
         "value_bytes" | "sessions" => Some(Reason::NotModeled),
+        _ if has_variations(&experiment.scenario) => None,
         "clients" if workload.clients == 0 => None,
+        // The warm-up also applies to the measurements of the servers' queues.
+        "warm_up" if experiment.capabilities.accepts_clients => None,
         _ if !uses.clients || workload.clients == 0 => Some(Reason::NoClients),
         _ if experiment.capabilities.has_fixed_workload => {
             (!FIXED_WORKLOAD_FIELDS.contains(&field)).then_some(Reason::FixedWorkload)
         }
-        "keys" | "skew" if !uses.keys => Some(Reason::NoKeys),
-        "read_share" if !has_reads_and_updates(instance.algorithm().operations) => {
-            Some(Reason::OneKindOfRequest)
-        }
+        "keys" | "skew" if !uses.keys && !objects.iter().any(has_keyed_messages) => Some(Reason::NoKeys),
+        "read_share" if !has_reads_and_updates(objects) => Some(Reason::OneKindOfRequest),
         "rate" | "client_skew" if workload.mode == Mode::Closed => Some(Reason::ClosedLoop),
         "think" if workload.mode != Mode::Closed => Some(Reason::NoClosedLoop),
-        "backoff" | "retry_budget" if workload.retries == 0 => Some(Reason::NoRetries),
+        // `backoff` does not need retries, because it is also the pause after a round of redirects.
+        "retry_budget" if workload.retries == 0 => Some(Reason::NoRetries),
         _ => None,
     }
+}
+
+/// Whether the document describes further runs, which may use a field that this one does not.
+fn has_variations(scenario: &Scenario) -> bool {
+    let has_controls = scenario.figure.iter().any(|figure| !figure.controls.is_empty());
+    has_controls || scenario.lesson.is_some() || scenario.compare.is_some()
+}
+
+/// Whether an object holds messages, whose order is measured for each key even if they share a queue.
+fn has_keyed_messages(object: &Object) -> bool {
+    matches!(object.model, Model::Queue | Model::Topic)
 }
 
 fn has_reads_and_updates(objects: &[Object]) -> bool {

@@ -112,7 +112,7 @@ fn with_few_nodes(document: &Value) -> Option<Value> {
 }
 
 /// Simplifies the workbench's scenario for the same system, except where the system has chosen its own values.
-fn defaults(scenario: &Scenario) -> Scenario {
+pub(crate) fn defaults(scenario: &Scenario) -> Scenario {
     let (pattern, algorithm) = (&scenario.system.pattern, &scenario.system.algorithm);
     let (usual, mut calm) = (default_scenario(pattern, algorithm), workbench_scenario(pattern, algorithm));
     let (declaration, workload) = (catalog().algorithm(pattern, algorithm), &mut calm.workload);
