@@ -29,7 +29,8 @@ fn cut() -> Value {
 
 fn final_number(mut document: Value, id: &str) -> f64 {
     document["figure"] = json!({"number": id});
-    let block = Block::parse(&document.to_string());
+    let source = document.to_string();
+    let block = Block::parse(&source);
     let mut player = block.and_then(|block| block.open()).unwrap_or_else(|mistakes| panic!("{mistakes:?}"));
     while !player.run().finished() {
         player.play(1.0);

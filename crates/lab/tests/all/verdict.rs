@@ -277,10 +277,14 @@ fn a_guarantee_is_undecided_without_the_operations_that_it_is_about() {
         let run = documents::run(&document);
         for id in unchecked.iter().chain(&about_both) {
             let verdict = results::verdict(&run, id);
-            assert!(verdict.grade == Grade::Undecided && verdict.sentence.starts_with(reason), "{verdict:?}");
+            assert!(
+                verdict.verdict == Grade::Undecided
+                    && verdict.found.as_ref().is_some_and(|it| it.starts_with(reason)),
+                "{verdict:?}"
+            );
         }
         for id in checked.iter().chain(&["linearizable"]) {
-            assert_eq!(results::verdict(&run, id).grade, Grade::Kept, "{id}");
+            assert_eq!(results::verdict(&run, id).verdict, Grade::Kept, "{id}");
         }
     }
 }

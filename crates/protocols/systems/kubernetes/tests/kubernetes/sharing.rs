@@ -116,7 +116,8 @@ fn a_change_to_a_hidden_key_still_starts_a_rollout() {
         document["system"]["manifest"] = SECRETS.into();
         document["actions"] = json!([{"at": "1s", "kind": "apply", "manifest": SECRETS.replace(old, new)}]);
         let mut run = Run(documents::open(&shared_document(documents::open(&document).document())));
-        let history = run.at(3).kubectl("rollout history deployment/shop");
+        run.at(3);
+        let history = run.kubectl("rollout history deployment/shop");
         assert!(history.split(' ').any(|word| word == "2"), "{old}: {history}");
     }
 }
