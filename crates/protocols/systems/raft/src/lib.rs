@@ -79,7 +79,7 @@ pub static RAFT: Algorithm = Algorithm {
     promises: params::promises,
     invariants: &[Invariant::implied_by("linearizable", "fresh_reads")],
     warnings: params::warnings,
-    node_params: &[NodeParams::all("server")],
+    node_params: &[NodeParams::all_but("server", "measure_from")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

@@ -100,7 +100,7 @@ pub static SINGLE_LEADER: Algorithm = Algorithm {
     ],
     // One node needs no confirmation, but the setting cannot be 0.
     caps: |setup| vec![Cap::new("confirmations", (setup.nodes - 1).max(1))],
-    node_params: &[NodeParams::all("server")],
+    node_params: &[NodeParams::all_but("server", "cancel_on_timeout product")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
