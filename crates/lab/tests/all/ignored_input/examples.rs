@@ -69,13 +69,21 @@ fn a_workload_field_that_another_one_turns_off_gets_a_warning() {
     for (workload, reason) in [
         (json!({"rate": 7}), "workload.rate has no effect, because each client in a closed loop"),
         (json!({"mode": "open", "think": "1s"}), "workload.think has no effect"),
-        (json!({"backoff": "1s"}), "because workload.retries is 0"),
+        (json!({"retry_budget": 0.1}), "because workload.retries is 0"),
         (json!({"clients": 0, "keys": 3}), "workload.keys has no effect, because the run has no clients"),
         (json!({"value_bytes": 1_000_000}), "because no system uses this setting"),
     ] {
         let warning = only_warning(&json!({"system": "raft", "workload": workload}));
         assert!(warning.contains(reason), "{warning}");
     }
+}
+
+#[test]
+fn a_field_that_only_the_compared_run_uses_gets_no_warning() {
+    let mut document = json!({"system": "round_robin", "workload": {"keys": 1000}});
+    assert!(only_warning(&document).contains("treats all keys alike"));
+    document["compare"] = json!({"algorithm": "maglev"});
+    assert_eq!(warnings(&document), [""; 0]);
 }
 
 #[test]

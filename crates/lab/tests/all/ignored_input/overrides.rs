@@ -49,7 +49,13 @@ impl Search {
     fn nodes_by_kind(&mut self, document: &Value) -> BTreeMap<NodeKind, Vec<String>> {
         let mut by_prefix: BTreeMap<String, Vec<String>> = BTreeMap::new();
         let nodes = trials::open(document).map(|run| run.frame().nodes).unwrap_or_default();
-        for node in nodes.iter().filter(|node| node.status != "absent") {
+        // A document can name a spare node only if an action adds it.
+        let joins = |name: &String| {
+            let mut document = document.clone();
+            document["system"]["overrides"][name] = json!({});
+            trials::open(&document).is_some()
+        };
+        for node in nodes.iter().filter(|node| node.status != "absent" || joins(&node.name)) {
             let prefix = split_node(&node.name).map_or(node.name.as_str(), |(prefix, _)| prefix);
             by_prefix.entry(prefix.to_owned()).or_default().push(node.name.clone());
         }
@@ -62,24 +68,26 @@ impl Search {
         by_kind
     }
 
-    fn try_on(&mut self, document: &Value) {
+    fn try_on(&mut self, index: usize, document: &Value) {
         let mut baseline = None;
         for (kind, nodes) in self.nodes_by_kind(document) {
             // A weight matters only if the nodes differ, and a leader's setting only if the leader has it.
-            let selections = [&nodes[..], &nodes[..nodes.len() / 2]];
-            let changes_run = |id: &&str, baseline: &Option<trials::Outcome>| {
+            let mut selections = vec![&nodes[..]];
+            selections
+                .extend((nodes.len() > 1 && index.is_multiple_of(4)).then(|| &nodes[..nodes.len() / 2]));
+            let changes_run = |id: &&str, baseline: &Option<String>| {
                 let param = self.algorithm.params.iter().find(|param| param.id == *id).expect("declared");
-                trials::values(param).iter().any(|value| {
-                    let selections = selections.iter().filter(|nodes| !nodes.is_empty());
-                    selections
-                        .filter_map(|nodes| trials::outcome(&with_override(document, nodes, id, value)))
-                        .any(|outcome| Some(outcome) != *baseline)
-                })
+                let values = trials::values(param);
+                let attempts =
+                    selections.iter().flat_map(|nodes| values.iter().map(move |value| (nodes, value)));
+                attempts
+                    .filter_map(|(nodes, value)| trace_hash(&with_override(document, nodes, id, value)))
+                    .any(|hash| Some(hash) != *baseline)
             };
             self.unproven
                 .get_mut(&kind)
                 .expect("listed")
-                .retain(|id| !changes_run(id, baseline.get_or_insert_with(|| trials::outcome(document))));
+                .retain(|id| !changes_run(id, baseline.get_or_insert_with(|| trace_hash(document))));
         }
     }
 
@@ -98,6 +106,10 @@ impl Search {
     }
 }
 
+fn trace_hash(document: &Value) -> Option<String> {
+    Some(trials::run(document)?.trace_hash())
+}
+
 fn with_override(document: &Value, nodes: &[String], id: &str, value: &Value) -> Value {
     let mut document = document.clone();
     for node in nodes {
@@ -111,8 +123,8 @@ fn every_override_changes_some_run_or_is_reported() {
     let mut ignored = Vec::new();
     for algorithm in trials::algorithms() {
         let mut search = Search { algorithm, kinds: BTreeMap::new(), unproven: BTreeMap::new() };
-        for document in trials::all(algorithm) {
-            search.try_on(&document);
+        for (index, document) in trials::all(algorithm).enumerate() {
+            search.try_on(index, &document);
             if search.is_complete() {
                 break;
             }

@@ -80,7 +80,11 @@ fn mistakes(trials: &[Value]) -> Vec<String> {
             if !warnings.iter().any(|warning| warning.starts_with(&format!("{} has no effect", field.path())))
             {
                 accepted.push(field.path());
-                return outcome == baseline;
+                let depends_on_retries =
+                    ["retries", "backoff", "retry_budget"].contains(&field.name.as_str());
+                let is_reported =
+                    depends_on_retries && outcome.run_warnings.concat().contains("workload.retries");
+                return outcome == baseline && !is_reported;
             }
             let has_effect = outcome.measurements != baseline.measurements;
             mistakes.extend(has_effect.then(|| format!("{} is reported, but has an effect", field.path())));

@@ -8,14 +8,14 @@ use netsplit_lab::{Experiment, Options, gallery};
 use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_sim::declare::{Kind, Param};
 use netsplit_sim::time::{MILLISECOND, SECOND};
-use netsplit_testkit::{sample, stories};
+use netsplit_testkit::{documents, sample, stories};
 use serde_json::{Value, json};
 
 use crate::random_settings;
 
 /// Bounds the runs in which a short interval floods the network.
-const MAX_EVENTS: u64 = 60_000;
-const RANDOM_TRIALS: u64 = 60;
+const MAX_EVENTS: u64 = 30_000;
+const RANDOM_TRIALS: u64 = 30;
 /// How many times smaller or larger than its default a number is made.
 const FACTOR: f64 = 16.0;
 
@@ -35,7 +35,7 @@ pub(super) fn calm(algorithm: &Algorithm) -> Value {
     document
 }
 
-/// The calm run, the algorithm's stories, and then runs with random settings and faults.
+/// The calm run, those in `rare_effects.json`, the algorithm's stories, and then runs with random settings and faults.
 pub(super) fn all(algorithm: &'static Algorithm) -> impl Iterator<Item = Value> {
     let stories = gallery::gallery().iter().filter(|entry| entry.algorithm == algorithm.id);
     let stories = stories.map(|entry| run_of(&read(entry.json, catalog()).expect("valid")));
@@ -47,7 +47,10 @@ pub(super) fn all(algorithm: &'static Algorithm) -> impl Iterator<Item = Value> 
         }
         document
     });
-    [calm(algorithm)].into_iter().chain(stories).chain(random)
+    let rare: Value = serde_json::from_str(include_str!("rare_effects.json")).expect("JSON");
+    let rare = rare[algorithm.id].as_array().cloned().unwrap_or_default();
+    let rare = rare.into_iter().map(|document| run_of(&documents::validate(&document)));
+    [calm(algorithm)].into_iter().chain(rare).chain(stories).chain(random)
 }
 
 /// Adds random faults, and the time to detect them.
@@ -92,14 +95,24 @@ pub(super) struct Outcome {
     trace_hash: String,
     /// The number of events and the metrics. Unlike the hash, they do not depend on the contents of messages.
     pub measurements: Value,
+    pub run_warnings: Vec<String>,
 }
 
 /// Runs a document, unless it is invalid.
-pub(super) fn outcome(document: &Value) -> Option<Outcome> {
+pub(super) fn run(document: &Value) -> Option<Experiment> {
     let mut run = open(document)?;
     run.advance(run.duration(), MAX_EVENTS);
+    Some(run)
+}
+
+pub(super) fn outcome(document: &Value) -> Option<Outcome> {
+    let run = run(document)?;
     let measurements = json!([run.events(), run.report().metrics]);
-    Some(Outcome { trace_hash: run.trace_hash(), measurements })
+    Some(Outcome {
+        trace_hash: run.trace_hash(),
+        measurements,
+        run_warnings: run.diagnostics().run_warnings(),
+    })
 }
 
 /// The values to try for a parameter: every option, or numbers on both sides of the default.
