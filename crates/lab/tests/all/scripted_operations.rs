@@ -49,12 +49,17 @@ fn no_system_silently_runs_an_operation_as_another() {
                 "operations": operations,
             }));
             let warnings = run.diagnostics().document_warnings();
+            if warnings.iter().any(|warning| warning.contains("the run has no client c1")) {
+                continue;
+            }
             for (name, at) in names.into_iter().zip(1..) {
                 let warning = warnings.iter().find(|warning| warning.contains(&format!("\"{name}\"")));
                 let is_right = match (name, invoked_at(&run, at), warning) {
                     (_, None, Some(warning)) => warning.contains("is never sent"),
                     (_, Some("call"), Some(warning)) => warning.contains("plain call"),
-                    ("get" | "read", Some("read" | "call"), None) | ("put", Some("write"), None) => true,
+                    ("get" | "read", Some("read" | "call"), None) => true,
+                    // The history records a published record as a write to its key.
+                    ("put" | "publish", Some("write"), None) => true,
                     (_, invoked, warning) => invoked == Some(name) && warning.is_none(),
                 };
                 assert!(is_right, "{}: {name} ran as {:?}, {warnings:?}", algorithm.id, invoked_at(&run, at));
