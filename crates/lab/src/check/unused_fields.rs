@@ -4,6 +4,7 @@ use netsplit_protocols::parts::operations::{Model, Object};
 use netsplit_scenario::{Mode, Scenario, to_value};
 use netsplit_sim::history::Function;
 
+use crate::catalog::declarations::capabilities_of;
 use crate::catalog::defaults::{default_scenario, workbench_scenario};
 use crate::catalog::no_op_faults::no_op_reason;
 use crate::i18n::text::translate;
@@ -57,12 +58,10 @@ fn workload_warnings(experiment: &Experiment) -> Vec<String> {
 /// The fields whose values the author chose. A document that started as a new scenario or a figure also has netsplit's values.
 fn chosen_workload_fields(scenario: &Scenario) -> Vec<String> {
     let (pattern, algorithm) = (&scenario.system.pattern, &scenario.system.algorithm);
-    let starters = [
-        default_scenario(pattern, algorithm),
-        workbench_scenario(pattern, algorithm),
-        figure_defaults::defaults(scenario),
-    ];
-    let suggestions = starters.map(|starter| to_value(&starter.workload));
+    let mut starters = vec![default_scenario(pattern, algorithm), workbench_scenario(pattern, algorithm)];
+    // A figure keeps the author's workload if the system has no clients.
+    starters.extend(capabilities_of(scenario).accepts_clients.then(|| figure_defaults::defaults(scenario)));
+    let suggestions: Vec<_> = starters.iter().map(|starter| to_value(&starter.workload)).collect();
     // This leaves out the fields that have their default values.
     let workload = to_value(&scenario.workload);
     let fields = workload.as_object().into_iter().flatten();
