@@ -83,7 +83,11 @@ fn haproxy_leaves_a_hashed_server_as_soon_as_it_is_down() {
 fn the_caption_says_why_retries_do_not_help() {
     for (preset, params, reason) in [
         ("haproxy", json!({"balance": "source", "option redispatch": true}), "picks b2 again"),
-        ("envoy", json!({"lb_policy": "RANDOM", "retry_on": "5xx"}), "can end up there again"),
+        (
+            "envoy",
+            json!({"lb_policy": "RANDOM", "retry_on": "5xx", "outlier_detection": false}),
+            "can end up there again",
+        ),
     ] {
         let caption = caption(&documents::run(&pool(preset, params)));
         assert!(caption.statement.text.contains(reason), "{caption:?}");
