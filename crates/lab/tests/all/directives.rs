@@ -175,6 +175,14 @@ fn a_directive_that_cannot_be_used_is_explained_where_it_was_written() {
         let problem = only_problem(document("round_robin", &params)).to_string();
         assert!(problem.contains(expected), "{problem}");
     }
+    for (params, unwanted) in [
+        (json!({"balance": "hdr(host)"}), "hdr,"),
+        (json!({"timeout client": "30s"}), "{"),
+        (json!({"outlier_detection": {"consecutive_gateway_failure": 3}}), "…"),
+    ] {
+        let problem = only_problem(document("round_robin", &params)).to_string();
+        assert!(problem.contains("does not model it") && !problem.contains(unwanted), "{problem}");
+    }
     let problem = only_problem(document("cache_servers", &json!({"redis_auth": "hunter2"}))).to_string();
     assert!(problem.contains("exists in twemproxy") && !problem.contains("hunter2"), "{problem}");
     let per_node = json!({"system": {"algorithm": "nginx", "overrides": {"b1": {"ip_hash": true}}}});

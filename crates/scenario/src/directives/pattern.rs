@@ -128,7 +128,11 @@ impl Pattern {
 
     /// Returns the alternatives for the first argument. A directive that has none takes the value `true`.
     pub(crate) fn first_arguments(&self) -> impl Iterator<Item = &str> {
-        self.arguments.first().map_or("true", String::as_str).split('|')
+        self.arguments
+            .first()
+            .map_or("true", String::as_str)
+            .split('|')
+            .filter(|word| placeholder(word).is_none())
     }
 }
 

@@ -145,8 +145,8 @@ fn report_unmodeled(
     forms: &[&str],
 ) {
     // The rest of the line is left out, because it can be a password.
-    let words = [&line.name].into_iter().chain(&line.arguments).take(1 + entry.pattern.argument_count());
-    let name = excerpt(&words.map(String::as_str).collect::<Vec<_>>().join(" "));
+    let arguments = line.arguments.iter().take(entry.pattern.argument_count()).map(|word| excerpt(word));
+    let name = [line.name.clone()].into_iter().chain(arguments).collect::<Vec<_>>().join(" ");
     let args =
         [("name", name.as_str()), ("product", entry.product), ("near", entry.closest.unwrap_or_default())];
     let message = match entry.closest {
@@ -156,12 +156,11 @@ fn report_unmodeled(
     if entry.pattern.argument_count() == 0 {
         validator.report("unknown_field", path, message, "");
     } else {
-        validator.report(
-            "unknown_name",
-            path,
-            message,
-            &if forms.is_empty() { String::new() } else { format_list(forms) },
-        );
+        // The refused argument may be modeled in another form, as HAProxy's `hdr` is for one header.
+        let is_refused = |form: &&str| line.arguments.first().is_some_and(|argument| argument == form);
+        let others: Vec<&str> = forms.iter().copied().filter(|form| !is_refused(form)).collect();
+        let accepted = if others.is_empty() { String::new() } else { format_list(&others) };
+        validator.report("unknown_name", path, message, &accepted);
     }
 }
 
