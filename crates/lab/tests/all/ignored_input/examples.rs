@@ -30,7 +30,7 @@ fn one_broker_can_have_its_own_cpu_time() {
 fn an_override_that_gets_a_warning_does_not_reach_its_node() {
     let plain = documents::run(&kafka(&json!({}))).trace_hash();
     for (params, reason) in [
-        (json!({"acks": "1"}), "all nodes share this setting"),
+        (json!({"acks": "1"}), "does not use a separate value for each node"),
         (json!({"processing": "1s"}), "only other kinds of node"),
     ] {
         let document = kafka(&json!({"b1": params, "b2": {}}));
