@@ -49,7 +49,8 @@ fn a_run_without_snapshots_uses_little_memory() {
 fn checking_a_long_run_uses_little_memory() {
     let mut scenario = default_scenario("leader_election", "raft");
     scenario.duration = Duration::from_secs(5);
-    (scenario.workload.mode, scenario.workload.read_share) = (Mode::Open, 0.0);
+    // The session guarantees need a few reads.
+    (scenario.workload.mode, scenario.workload.read_share) = (Mode::Open, 0.001);
     scenario.workload.rate = 2000.0;
     let mut experiment = Experiment::open(&scenario).expect("valid");
     experiment.disable_snapshots();

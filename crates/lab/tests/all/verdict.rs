@@ -1,5 +1,6 @@
 //! Checks the consistency verdict and its explanation, on runs that are known to be correct or incorrect.
 
+use netsplit_lab::check::promises::{DEFAULT_STEP_BUDGET, check_one};
 use netsplit_lab::scenario::{Duration, Fault, Operation, Scenario, Target};
 use netsplit_lab::{Experiment, Grade};
 use netsplit_testkit::stories::seek_to_end;
@@ -275,16 +276,12 @@ fn a_guarantee_is_undecided_without_the_operations_that_it_is_about() {
         let document =
             serde_json::json!({"duration": "2s", "system": "raft", "workload": {"read_share": read_share}});
         let run = documents::run(&document);
-        for id in unchecked.iter().chain(&about_both) {
-            let verdict = results::verdict(&run, id);
-            assert!(
-                verdict.verdict == Grade::Undecided
-                    && verdict.found.as_ref().is_some_and(|it| it.starts_with(reason)),
-                "{verdict:?}"
-            );
+        let check = |id: &str| check_one(&run, id, DEFAULT_STEP_BUDGET).expect("a result");
+        for result in unchecked.iter().chain(&about_both).map(|id| check(id)) {
+            assert!(result.grade == Grade::Undecided && result.sentence.starts_with(reason), "{result:?}");
         }
         for id in checked.iter().chain(&["linearizable"]) {
-            assert_eq!(results::verdict(&run, id).verdict, Grade::Kept, "{id}");
+            assert_eq!(check(id).grade, Grade::Kept, "{id}");
         }
     }
 }

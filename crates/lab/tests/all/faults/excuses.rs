@@ -167,7 +167,7 @@ fn a_killed_process_that_loses_its_write_buffer_is_an_excuse() {
 #[test]
 fn a_failover_just_before_a_migration_is_an_excuse() {
     // n1 imports slots and raises its epoch before it learns that n4 has replaced it.
-    let experiment = run(&json!({"seed": 36, "duration": "4s",
+    let experiment = run(&json!({"seed": 4, "duration": "4s",
         "system": {"algorithm": "redis_cluster", "params": {"timeout": "1s", "slots_at_once": 16384}},
         "workload": {"clients": 4, "keys": 30, "think": "30ms"},
         "faults": [{"at": "86ms", "for": "2913ms", "kind": "crash", "node": "n1", "host": true}],
