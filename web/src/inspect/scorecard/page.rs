@@ -79,7 +79,7 @@ pub(super) struct Page {
     open: Option<(String, Cells)>,
     /// The latest text, until it has proved valid.
     candidate: Option<(String, Cause)>,
-    /// What the user has typed since. The page renders while cells arrive, which would otherwise reset the field.
+    /// The text that the user has typed since. The page renders while cells arrive, which would otherwise reset the field.
     draft: Option<String>,
     /// Counts the candidates, so that an earlier one's download is ignored.
     number: u32,

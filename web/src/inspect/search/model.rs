@@ -177,7 +177,7 @@ impl SearchJob {
         self.failure.as_ref().map_or(first_unfinished, |(seed, _)| first_unfinished.min(seed + 1))
     }
 
-    /// Returns whether so many runs were undecided that finding no violation is no evidence.
+    /// Returns whether most runs left a guarantee undecided, so that finding no violation is no evidence.
     pub fn is_inconclusive(&self) -> bool {
         let runs = self.runs_tried();
         self.coverage

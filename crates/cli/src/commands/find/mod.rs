@@ -119,7 +119,7 @@ struct FailingRun {
     violation: Box<Violation>,
 }
 
-/// What some seeds have shown.
+/// The results of some seeds.
 #[derive(Default)]
 struct Findings {
     /// The failing run with the lowest seed.

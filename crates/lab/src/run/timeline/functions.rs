@@ -3,7 +3,7 @@
 use netsplit_protocols::registry::Algorithm;
 use netsplit_sim::history::Function;
 
-/// What a system's clients do with a scripted operation.
+/// The way in which a system's clients handle a scripted operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Support {
     /// They send it as it is. In a system that stores no data, a read is the same as a call.

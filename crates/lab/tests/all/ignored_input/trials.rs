@@ -89,7 +89,7 @@ pub(super) fn open(document: &Value) -> Option<Experiment> {
     Experiment::open_with(&validate(document.clone(), catalog()).ok()?, Options::LIGHTWEIGHT).ok()
 }
 
-/// What became of a run.
+/// The outcome of a run.
 #[derive(PartialEq)]
 pub(super) struct Outcome {
     trace_hash: String,
