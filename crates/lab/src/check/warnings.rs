@@ -33,7 +33,6 @@ impl Diagnostics<'_> {
         warnings.extend(late_entry_warnings(&self.experiment.scenario));
         warnings.extend(action_warnings(self.experiment));
         warnings.extend(self.ignored_input());
-        warnings.extend(unsupported_operations::warnings(self.experiment));
         if has_twins(self.experiment) {
             warnings.extend(on_demand!(part::TWINS, early_twin_fault_warnings(&self.experiment.scenario)));
         }
@@ -71,6 +70,7 @@ impl Diagnostics<'_> {
         let mut warnings = grader(self.experiment).ignored_settings(self.experiment);
         warnings.extend(ignored::random_faults(&self.experiment.scenario));
         warnings.extend(ignored::missing_clients(self.experiment));
+        warnings.extend(unsupported_operations::warnings(self.experiment));
         warnings.extend(ignored::replaced_value(&self.experiment.scenario));
         warnings
     }

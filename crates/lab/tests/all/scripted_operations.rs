@@ -86,6 +86,8 @@ fn an_append_to_a_register_leaves_its_value_and_gets_one_warning() {
     }));
     let answers = results::scripted_answers(&run);
     assert!(answers.contains('A') && !answers.contains(['B', 'C']), "{answers}");
+    let in_workbench = run.diagnostics().ignored_settings();
+    assert!(in_workbench.iter().any(|warning| warning.contains("is never sent")), "{in_workbench:?}");
     let warnings = [run.diagnostics().document_warnings(), run.diagnostics().run_warnings()].concat();
     let [older_version, refusal] = &warnings[..] else { panic!("{warnings:?}") };
     assert!(older_version.contains("different version"), "{older_version}");
