@@ -97,13 +97,15 @@ find-earlier = { $count ->
 find-checked = In jedem Lauf geprüft: { $what }.
 find-no-proof = Das ist ein Indiz, kein Beweis.
 find-no-proof-text = Eine Folge von Störungen, die nicht ausprobiert wurde, könnte trotzdem zu einer Verletzung führen.
-find-inconclusive = Die Suche erlaubt keine Aussage, weil eine Garantie in den meisten Läufen unentschieden blieb.
+find-inconclusive = Die Suche erlaubt keine Aussage
+find-inconclusive-text = Es wurde keine Verletzung gefunden, aber eine Garantie blieb in mehr als der Hälfte der Läufe unentschieden.
+find-partly-undecided = Die unentschiedenen Läufe sind kein Indiz, und die übrigen sind kein Beweis.
 find-undecided = „{ $name }“ blieb in { $count } von { $all ->
     [one] 1 Lauf
    *[other] { $all } Läufen
 } unentschieden. { $count ->
     [one] { $reason }
-   *[other] Beim ersten war das der Grund: { $reason }
+   *[other] Zum Beispiel: { $reason }
 }
 find-tested = Getestet
 find-tried-cluster = { $nodes } und { $clients }

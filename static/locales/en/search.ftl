@@ -108,13 +108,15 @@ find-earlier = { $count ->
 find-checked = Checked in every run: { $what }.
 find-no-proof = This is evidence, not proof.
 find-no-proof-text = A sequence of faults that was not tried could still cause a violation.
-find-inconclusive = The search is inconclusive, because most runs left a guarantee undecided.
+find-inconclusive = The search is inconclusive
+find-inconclusive-text = No violation was found, but a guarantee was undecided in more than half of the runs.
+find-partly-undecided = The undecided runs are no evidence, and the others are not proof.
 find-undecided = “{ $name }” was undecided in { $count } of { $all ->
     [one] 1 run
    *[other] { $all } runs
 }. { $count ->
     [one] { $reason }
-   *[other] The first had this reason: { $reason }
+   *[other] For example: { $reason }
 }
 find-tested = Tested
 find-tried-cluster = { $nodes } and { $clients }

@@ -96,13 +96,15 @@ find-earlier = { $count ->
 find-checked = Comprobado en cada ejecución: { $what }.
 find-no-proof = Esto es un indicio, no una demostración.
 find-no-proof-text = Una secuencia de fallos que no se probó aún podría causar una violación.
-find-inconclusive = La búsqueda no es concluyente, porque una garantía quedó sin decidir en la mayoría de las ejecuciones.
+find-inconclusive = La búsqueda no es concluyente
+find-inconclusive-text = No se encontró ninguna violación, pero una garantía quedó sin decidir en más de la mitad de las ejecuciones.
+find-partly-undecided = Las ejecuciones sin decidir no son un indicio, y las demás no son una demostración.
 find-undecided = «{ $name }» quedó sin decidir en { $count } de { $all ->
     [one] 1 ejecución
    *[other] { $all } ejecuciones
 }. { $count ->
     [one] { $reason }
-   *[other] En la primera, el motivo fue este: { $reason }
+   *[other] Por ejemplo: { $reason }
 }
 find-tested = Probado
 find-tried-cluster = { $nodes } y { $clients }

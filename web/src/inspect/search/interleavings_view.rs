@@ -45,7 +45,7 @@ pub fn not_found(
         el("footer").child(button("btn line", "i-search", "find-continue", msg, dispatch))
     });
     let conclusion = if job.is_inconclusive() {
-        translate("find-inconclusive", &[])
+        translate("find-inconclusive-text", &[])
     } else {
         interleavings.conclusion(job.runs_tried())
     };

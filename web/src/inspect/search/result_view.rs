@@ -56,6 +56,7 @@ pub fn result_pane(sheet: &SearchSheet, job: Option<&SearchJob>, dispatch: &Call
         }
         Some((job, Stage::NotFound)) => {
             let title = raw_message(match (is_exhausted(job), job.earlier_violations) {
+                (true, 0) if job.is_inconclusive() => "find-inconclusive",
                 (true, 0) => "find-none",
                 (false, 0) => "find-none-yet",
                 (true, _) => "find-no-other",
@@ -274,7 +275,10 @@ fn not_found(sheet: &SearchSheet, job: &SearchJob, dispatch: &Callback<Intent>) 
         )
         .child(action(SearchMsg::Continue(run_limit), label));
     let conclusion = match job.earlier_violations {
-        0 if job.is_inconclusive() => el("p").child(el("b").child(raw_message("find-inconclusive"))),
+        0 if job.is_inconclusive() => el("p").child(el("b").child(raw_message("find-inconclusive-text"))),
+        0 if !job.undecided.promises().is_empty() => {
+            el("p").child(el("b").child(raw_message("find-partly-undecided")))
+        }
         0 => el("p")
             .child(el("b").child(raw_message("find-no-proof")))
             .child(" ")

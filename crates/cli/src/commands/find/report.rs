@@ -7,7 +7,9 @@ use netsplit_lab::teach::counterexample::report::{SearchReport, Seeds};
 use crate::commands::shrink::{count, describe_example};
 use crate::{Failure, output};
 
-const INCONCLUSIVE: &str = "The search is inconclusive, because most runs left a guarantee undecided.";
+const INCONCLUSIVE: &str =
+    "The search is inconclusive, because a guarantee was undecided in more than half of the runs.";
+const PARTLY_UNDECIDED: &str = "The undecided runs are no evidence, and the others are not proof.";
 const NO_PROOF: &str =
     "This is evidence, not proof: a sequence of faults that was not tried could still cause one.";
 
@@ -87,9 +89,16 @@ fn describe_miss(report: &SearchReport) -> String {
         [] => "none, because every kind breaks an assumption (use --faults to inject them anyway)".to_owned(),
         kinds => format!("{} (up to {} per run)", kinds.join(", "), coverage.max_faults),
     };
+    let conclusion = if report.inconclusive {
+        INCONCLUSIVE
+    } else if undecided.is_empty() {
+        NO_PROOF
+    } else {
+        PARTLY_UNDECIDED
+    };
     let mut lines = vec![
         format!("No violation found in {} (seeds {from}..{to}).", count(report.runs, "run")),
-        format!("{}{undecided}", if report.inconclusive { INCONCLUSIVE } else { NO_PROOF }),
+        format!("{conclusion}{undecided}"),
         "\nTried:".to_owned(),
         format!("  guarantees: {}", targets.join(", ")),
         format!("  faults: {faults}"),

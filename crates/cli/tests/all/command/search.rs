@@ -235,6 +235,7 @@ fn a_guarantee_that_the_clients_never_use_is_listed_but_fails_only_a_search_for_
     let scenario = temp_file("search-only-reads.json", &document.to_string());
     let result = json_of(&find(&scenario, &["--runs", "2", "--json"], &[]), 0);
     assert_eq!(result["undecided"][0]["promise"], "durable", "{result}");
+    assert!(stdout(&find(&scenario, &["--runs", "2"], &[])).contains("The undecided runs are no evidence"));
     let named = json_of(&find(&scenario, &["--runs", "2", "--json"], &["--promise", "durable"]), 3);
     assert_eq!(named["inconclusive"], true);
 }
