@@ -13,7 +13,7 @@ const DROPPED: &str = "dropped";
 /// The series of the writes that lost to an earlier one.
 const DISCARDED: &str = "discarded";
 
-/// Where and when a write was really accepted, and what that replica had seen.
+/// The replica that accepted a write, the real time, and the writes that it had seen.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct WriteOrigin {
     replica: NodeId,

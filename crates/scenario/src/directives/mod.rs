@@ -44,7 +44,7 @@ struct Product {
     closest: BTreeMap<String, String>,
 }
 
-/// What a line of this form means. Of the rules that match a line, the first that fits the algorithm applies.
+/// The meaning of a line in this form. Of the rules that match a line, the first that fits the algorithm applies.
 #[derive(Debug, Default)]
 pub(crate) struct Rule {
     pub line: Pattern,
