@@ -13,7 +13,7 @@ use netsplit_sim::small::{self, Set};
 use crate::check::byzantine;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::faults::effective_faults;
-use crate::run::timeline::recovery::fault_model;
+use crate::run::timeline::recovery::{fault_model, largest_on_any_node};
 use crate::run::timeline::spans::{FaultSpan, effective_actions, selected};
 use crate::run::twins::has_twins;
 
@@ -211,7 +211,12 @@ fn pools(experiment: &Experiment, applies: &dyn Fn(&Dependency) -> bool) -> Vec<
         let size = meta.iter().filter(|meta| !meta.absent && roles.0 & (1 << meta.role) != 0).count();
         let can_tolerate = size > 0 && has_equal_nodes;
         let tolerated = if can_tolerate { (dependency.tolerated)(settings, size as u32) as usize } else { 0 };
-        Pool { roles, size, tolerated, extra_recovery: (dependency.extra_recovery)(settings) }
+        Pool {
+            roles,
+            size,
+            tolerated,
+            extra_recovery: largest_on_any_node(experiment, &dependency.extra_recovery),
+        }
     };
     let with_roles =
         |it: &Dependency| to_pool(it, Roles::matching(experiment, &|id, _| it.roles.contains(&id)));

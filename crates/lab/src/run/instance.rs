@@ -42,6 +42,8 @@ pub struct Instance {
     name: String,
     algorithm: &'static Algorithm,
     settings: Settings,
+    /// The settings of each node that has overrides.
+    pub(super) node_settings: Vec<Settings>,
     promises: Vec<Promise>,
     nodes: Range<u32>,
     pub(crate) numbering: Numbering,
@@ -65,6 +67,7 @@ impl Instance {
             algorithm,
             promises: (algorithm.promises)(&settings),
             settings,
+            node_settings: Vec::new(),
             nodes,
             numbering: Numbering::default(),
             standalone: None,

@@ -60,9 +60,10 @@ impl Assembly {
     /// A run with one instance.
     pub(super) fn single(
         algorithm: &'static Algorithm,
-        BuiltSystem { settings, simulation }: BuiltSystem,
+        BuiltSystem { settings, node_settings, simulation }: BuiltSystem,
     ) -> Self {
-        let instance = Instance::new(algorithm, settings, 0..simulation.core().meta.len() as u32);
+        let mut instance = Instance::new(algorithm, settings, 0..simulation.core().meta.len() as u32);
+        instance.node_settings = node_settings;
         Self { simulation, instances: vec![instance], groups: DesignNodes::default() }
     }
 }

@@ -23,6 +23,8 @@ use crate::run::{kubernetes, twins};
 /// A simulation at time 0, and the resolved parameters of its algorithm.
 pub(crate) struct BuiltSystem {
     pub settings: Settings,
+    /// The settings of each node that has overrides.
+    pub node_settings: Vec<Settings>,
     pub simulation: Box<dyn Simulation>,
 }
 
@@ -89,6 +91,7 @@ pub(super) fn build_with(
     restart_time: u64,
 ) -> BuiltSystem {
     let settings = setup.settings.clone();
+    let node_settings = setup.overrides.iter().map(|(_, settings)| settings.clone()).collect();
     let build = |setup: &Setup| {
         let mut simulation = build(setup);
         if scenario.has_twins() {
@@ -109,7 +112,7 @@ pub(super) fn build_with(
             simulation.set_restart_time(node, restart_time);
         }
     }
-    BuiltSystem { settings, simulation }
+    BuiltSystem { settings, node_settings, simulation }
 }
 
 /// The index of the node with this name.

@@ -318,17 +318,39 @@ pub struct Invariant {
     pub promise: &'static str,
     /// Whether the invariant is the entire promise, so that checking it decides the promise.
     pub is_whole_promise: bool,
+    /// The operations without which the invariant holds trivially. A run that lacks them leaves the promise undecided.
+    pub needs: Needs,
+}
+
+/// The client operations that must have succeeded before a check without violations is evidence of anything.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Needs {
+    /// None, because the check is about what the servers do on their own, such as electing a leader.
+    Nothing,
+    /// A request of any kind.
+    Request,
+    Read,
+    /// An update of any kind, such as a write, a transfer or a published record.
+    Write,
+    ReadAndWrite,
+    Delete,
 }
 
 impl Invariant {
     /// Declares that the invariant `id` follows from `promise`.
     pub const fn implied_by(promise: &'static str, id: &'static str) -> Self {
-        Self { id, promise, is_whole_promise: false }
+        Self { id, promise, is_whole_promise: false, needs: Needs::Nothing }
     }
 
     /// Declares that `promise` holds exactly if the invariant `id` does.
     pub const fn equivalent_to(promise: &'static str, id: &'static str) -> Self {
-        Self { id, promise, is_whole_promise: true }
+        Self { id, promise, is_whole_promise: true, needs: Needs::Nothing }
+    }
+
+    /// Declares the operations that the invariant is about.
+    #[must_use]
+    pub const fn needs(self, needs: Needs) -> Self {
+        Self { needs, ..self }
     }
 }
 

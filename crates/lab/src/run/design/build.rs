@@ -83,7 +83,12 @@ pub(in crate::run) fn build(scenario: &Scenario) -> Assembly {
         setup.network = build_network(scenario, &|name| node_index(simulation.as_ref(), name));
         simulation = design::build(&spec, &setup, build_members());
     }
-    assemble(BuiltSystem { settings: setup.settings, simulation }, spec.promises(), nodes, members)
+    assemble(
+        BuiltSystem { settings: setup.settings, node_settings: Vec::new(), simulation },
+        spec.promises(),
+        nodes,
+        members,
+    )
 }
 
 /// Returns the scenario of a member: only `system`, on the design's network. Each member has its own seed, so

@@ -57,7 +57,7 @@ fn assemble(
     groups: DesignNodes,
     members: Vec<MemberSetup>,
 ) -> Assembly {
-    let BuiltSystem { settings, simulation } = built;
+    let BuiltSystem { settings, simulation, .. } = built;
     let all_nodes = &simulation.core().meta;
     let mut instances =
         vec![Instance::new(&DESIGN, settings, 0..all_nodes.len() as u32).with_promises(promises)];

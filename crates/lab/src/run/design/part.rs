@@ -71,7 +71,7 @@ impl PartRun {
         let simulation = member_of(design, index).replay(feed.clone());
         let run = Assembly::single(
             instance.algorithm(),
-            BuiltSystem { settings: instance.settings().clone(), simulation },
+            BuiltSystem { settings: instance.settings().clone(), node_settings: Vec::new(), simulation },
         );
         // The monitor for lost writes needs samples, even if the design takes none.
         let options = Options { take_snapshots: design.options.take_snapshots, ..Options::FORWARD_ONLY };

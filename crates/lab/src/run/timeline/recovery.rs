@@ -2,7 +2,9 @@
 
 use netsplit_protocols::parts::fault_model::FaultModel;
 use netsplit_protocols::registry;
+use netsplit_sim::declare::Settings;
 use netsplit_sim::fault::FaultKind;
+use netsplit_sim::time::Nanos;
 
 use crate::run::experiment::Experiment;
 use crate::run::timeline::spans::FaultSpan;
@@ -16,21 +18,29 @@ pub(crate) fn fault_model(experiment: &Experiment) -> &'static FaultModel {
 
 /// The system's failure detection timeout (ns), if it has one.
 pub(crate) fn assumed_timeout(experiment: &Experiment) -> Option<u64> {
-    let settings = experiment.instance().settings();
+    failure_timeout(fault_model(experiment), experiment.instance().settings())
+}
+
+fn failure_timeout(model: &FaultModel, settings: &Settings) -> Option<Nanos> {
     // A parameter that the algorithm lacks reads as 0.
-    fault_model(experiment)
-        .failure_timeout
-        .iter()
-        .map(|id| settings.duration(id))
-        .find(|timeout| *timeout > 0)
+    model.failure_timeout.iter().map(|id| settings.duration(id)).find(|timeout| *timeout > 0)
 }
 
 /// The longest duration that recovery may have to wait for (ns). The clients' timeout counts too, because a client waits
 /// that long before it tries another server.
 pub(crate) fn longest_timer(experiment: &Experiment) -> u64 {
-    let settings = experiment.instance().settings();
-    let timers = fault_model(experiment).timers.iter().map(|id| settings.duration(id));
-    timers.chain(assumed_timeout(experiment)).fold(experiment.scenario.workload.timeout.0, u64::max)
+    let model = fault_model(experiment);
+    let longest = largest_on_any_node(experiment, &|settings| {
+        let timers = model.timers.iter().map(|id| settings.duration(id));
+        timers.chain(failure_timeout(model, settings)).max().unwrap_or(0)
+    });
+    longest.max(experiment.scenario.workload.timeout.0)
+}
+
+/// The largest duration that follows from the common settings or from a single node's.
+pub(crate) fn largest_on_any_node(experiment: &Experiment, duration: &dyn Fn(&Settings) -> Nanos) -> Nanos {
+    let instance = experiment.instance();
+    instance.node_settings.iter().map(duration).fold(duration(instance.settings()), Nanos::max)
 }
 
 /// The time that the system is given to recover from any fault (ns).
@@ -48,7 +58,7 @@ pub(crate) fn recovery_time(experiment: &Experiment) -> u64 {
 /// The [`recovery_time`], plus the most that a fault on particular nodes adds to it (ns).
 pub(crate) fn longest_recovery_time(experiment: &Experiment) -> u64 {
     let dependencies = fault_model(experiment).dependencies.iter();
-    let extras = dependencies.map(|dependency| (dependency.extra_recovery)(experiment.instance().settings()));
+    let extras = dependencies.map(|dependency| largest_on_any_node(experiment, &dependency.extra_recovery));
     recovery_time(experiment).saturating_add(extras.max().unwrap_or(0))
 }
 

@@ -127,3 +127,23 @@ fn a_backend_keeps_to_its_own_connection_limit() {
     assert!((195..=200).contains(&succeeded(params.clone(), json!({}))));
     assert!((490..=500).contains(&succeeded(params, json!({"b2": {"maxconn": 4}}))));
 }
+
+#[test]
+fn one_backend_can_have_its_own_health_checks() {
+    let failed = |params: Value, overrides: Value| {
+        let document = json!({
+            "system": {"algorithm": "round_robin", "params": params, "overrides": overrides},
+            "duration": "4s",
+            "workload": {"mode": "open", "rate": 100},
+            "faults": [{"at": "1s", "kind": "crash", "node": "b2"}],
+        });
+        assert_eq!(warnings(&document), [""; 0]);
+        documents::run(&document).report().metrics.operations.failed
+    };
+    let unchecked = failed(json!({}), json!({}));
+    for check in [json!({"max_fails": 2, "fail_timeout": "30s"}), json!({"inter": 100, "fall": 2})] {
+        assert!(failed(json!({}), json!({"b2": check})) < unchecked / 4, "{check}");
+        assert!(failed(json!({}), json!({"b1": check})) > unchecked / 2, "{check}");
+    }
+    assert_eq!(failed(json!({"max_fails": 2}), json!({"b2": {"max_fails": 0}})), unchecked);
+}

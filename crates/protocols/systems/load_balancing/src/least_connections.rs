@@ -112,9 +112,9 @@ impl Rule for LeastConnections {
         self.last_pick = Some(LastPick { pick, open: view.open(pick), candidates: view.ready.len() as u32 });
         Some(pick)
     }
-    fn failed(&mut self, backend: u32) {
+    fn failed(&mut self, backend: u32, max_fails: u32) {
         if let Ranking::Nginx { turns, .. } = &mut self.ranking {
-            turns.failed(backend);
+            turns.failed(backend, max_fails);
         }
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {

@@ -69,8 +69,6 @@ pub struct View<'a> {
     pub(crate) weight_in_rotation: u64,
     /// Whether all backends in rotation have the same weight and slow start is off.
     pub(super) has_equal_weights: bool,
-    /// The slow start window (0 for none).
-    pub(super) slow_start: Nanos,
     /// The percentage of its weight that a backend has when its slow start begins.
     pub(super) slow_start_percent: u32,
     /// The elapsed time on the balancer's clock.
@@ -91,11 +89,11 @@ impl View<'_> {
         let full = u64::from(peer.weight) * 1000;
         let elapsed = self.now.saturating_sub(peer.entered_rotation_at);
         let is_initial_member = peer.entered_rotation_at == Nanos::MAX;
-        if self.slow_start == 0 || is_initial_member || elapsed >= self.slow_start {
+        if is_initial_member || elapsed >= peer.slow_start {
             return full.max(1);
         }
         // Envoy's slow start with an aggression of 1: a linear ramp with a minimum weight.
-        let permille = (u128::from(elapsed) * 1000 / u128::from(self.slow_start)) as u64;
+        let permille = (u128::from(elapsed) * 1000 / u128::from(peer.slow_start)) as u64;
         (full * permille.max(u64::from(self.slow_start_percent) * 10) / 1000).max(1)
     }
 
@@ -161,8 +159,8 @@ pub trait Rule: Debug {
     }
     /// Called with the response time when a backend responds successfully.
     fn answered(&mut self, _backend: u32, _latency: Nanos, _now: Nanos) {}
-    /// Called when a request fails in a way that passive health checks count.
-    fn failed(&mut self, _backend: u32) {}
+    /// Called when a request fails in a way that passive health checks count. `max_fails` is the backend's own.
+    fn failed(&mut self, _backend: u32, _max_fails: u32) {}
     /// Called when a backend reports that it is idle.
     fn idle(&mut self, _backend: u32) {}
     /// Explains the most recent pick.

@@ -11,7 +11,6 @@ use netsplit_sim::view::Text;
 
 use super::rule::{RequestInfo, Rule, View};
 use super::system::declare;
-use super::system::params::BalancerSettings;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
@@ -25,13 +24,9 @@ pub(crate) static ALGORITHM: Algorithm = Algorithm {
 };
 
 /// Creates the smooth weighted round robin rule.
-pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
+pub fn make(_: &Settings, backends: u32) -> Box<dyn Rule> {
     let weights = vec![Weight::default(); backends as usize];
-    Box::new(SmoothWeighted {
-        weights,
-        max_fails: i64::from(BalancerSettings::of(settings).max_fails),
-        last_pick: None,
-    })
+    Box::new(SmoothWeighted { weights, last_pick: None })
 }
 
 /// A backend's weights, in thousandths.
@@ -46,7 +41,6 @@ struct Weight {
 #[derive(Clone, Debug)]
 struct SmoothWeighted {
     weights: Vec<Weight>,
-    max_fails: i64,
     /// The last backend picked, and its weight.
     last_pick: Option<(u32, u64)>,
 }
@@ -76,10 +70,10 @@ impl Rule for SmoothWeighted {
         self.last_pick = Some((pick, view.weight(pick)));
         Some(pick)
     }
-    fn failed(&mut self, backend: u32) {
+    fn failed(&mut self, backend: u32, max_fails: u32) {
         let weight = &mut self.weights[backend as usize];
-        if self.max_fails > 0 {
-            weight.lowered = (weight.lowered + weight.full / self.max_fails).min(weight.full);
+        if max_fails > 0 {
+            weight.lowered = (weight.lowered + weight.full / i64::from(max_fails)).min(weight.full);
         }
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {

@@ -22,7 +22,7 @@ pub(crate) static ALGORITHM: Algorithm = Algorithm {
     uses: |settings| Config::of(settings).hash_on.uses(),
     start: declare::HASHED_START,
     build: build_on_demand!(|setup| declare::build(setup, make)),
-    ..declare::BASE
+    ..declare::HASHED
 };
 
 parameters! {

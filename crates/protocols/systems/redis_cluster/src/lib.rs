@@ -66,7 +66,7 @@ use netsplit_parts::keyhash::redis_slot;
 use netsplit_parts::names;
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::record::{
-    Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, REPLICATION, SHARDING, Setup, System,
+    Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, Needs, REPLICATION, SHARDING, Setup, System,
 };
 
 /// Everything that this crate registers.
@@ -88,7 +88,7 @@ static FAULT_MODEL: FaultModel = FaultModel {
 
 static REDIS_CLUSTER: Algorithm = Algorithm {
     id: "redis_cluster",
-    semantics: 4,
+    semantics: 5,
     pattern: SHARDING,
     other_patterns: &[REPLICATION, LEADER_ELECTION],
     nodes: (3, 30, 6),
@@ -113,10 +113,10 @@ static REDIS_CLUSTER: Algorithm = Algorithm {
     warnings: params::warnings,
     invariants: &[
         Invariant::equivalent_to("one_owner", "one_owner"),
-        Invariant::equivalent_to("one_place", "one_place"),
+        Invariant::equivalent_to("one_place", "one_place").needs(Needs::Write),
     ],
     caps: params::caps,
-    node_params: &[NodeParams::only("server", "timeout validity service sync")],
+    node_params: &[NodeParams::only("server", "timeout validity service sync appendonly")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

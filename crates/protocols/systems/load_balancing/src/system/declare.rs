@@ -42,7 +42,7 @@ pub(crate) fn build_with_idle_reports(setup: &Setup, rule: Make) -> Box<dyn Simu
 pub(crate) const BASE: Algorithm = Algorithm {
     pattern: LOAD_BALANCING,
     message_prefix: "load_balancing",
-    semantics: 7,
+    semantics: 8,
     nodes: (1, 10_000, 4),
     spares: 4,
     params: &with::<SHARED>(&[]),
@@ -69,7 +69,7 @@ pub(crate) const BASE: Algorithm = Algorithm {
     invariants: &[Invariant::implied_by(SURVIVES_BACKEND_FAILURE, SURVIVES_BACKEND_FAILURE)],
     warnings,
     caps: |setup| vec![Cap::new("backups", setup.nodes - 1)],
-    node_params: &[BACKEND_PARAMS, NodeParams::only("backend", "weight"), DATABASE_PARAMS],
+    node_params: &[BACKEND_PARAMS, WEIGHT, SLOW_START, DATABASE_PARAMS],
     build: build_on_demand!(|setup| build(setup, super::super::round_robin::make)),
     ..Algorithm::DEFAULTS
 };
@@ -78,10 +78,17 @@ pub(crate) const BASE: Algorithm = Algorithm {
 pub(crate) const UNWEIGHTED: Algorithm =
     Algorithm { node_params: &[BACKEND_PARAMS, DATABASE_PARAMS], ..BASE };
 
+/// The base of the rules that hash. They use weights, but have no slow start.
+pub(crate) const HASHED: Algorithm =
+    Algorithm { node_params: &[BACKEND_PARAMS, WEIGHT, DATABASE_PARAMS], ..BASE };
+
 const BACKEND_PARAMS: NodeParams = NodeParams::only(
     "backend",
-    "service workers queue_limit backup discipline warm_up cold_factor shed_wait error_from error_latency maxconn",
+    "service workers queue_limit backup discipline warm_up cold_factor shed_wait error_from error_latency \
+     maxconn check_interval check_fall check_rise max_fails fail_timeout",
 );
+const WEIGHT: NodeParams = NodeParams::only("backend", "weight");
+const SLOW_START: NodeParams = NodeParams::only("backend", "slow_start");
 const DATABASE_PARAMS: NodeParams = NodeParams::only("database", "database_service database_workers");
 
 const SERVICE: (&str, Value) =

@@ -30,8 +30,8 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::record::Setup;
 
 use backend::{Backend, BackendConfig};
-use balancer::BalancerConfig;
 pub use balancer::{Balancer, Ledger, Peer};
+use balancer::{BalancerConfig, ServerOptions};
 use params::{
     Abandoned, BackendSettings, BalancerSettings, Discipline, ResendSettings, Spread, TierSettings,
 };
@@ -66,7 +66,8 @@ pub fn cluster_with(setup: &Setup, rule: Make, reports_idle: bool) -> Cluster<Ho
         let own = BackendSettings::of(setup.settings_of(&backend_name(index)));
         BackendSettings { abandoned, backup: own.backup || backups.contains(&index), ..own }
     };
-    let connection_limit = |index: u32| setup.settings_of(&backend_name(index)).int("maxconn") as u32;
+    let server_options =
+        |index: u32| ServerOptions::new(setup.settings_of(&backend_name(index)), &overrides(index));
     let router_config = Arc::new(RouterConfig {
         balancers: Arc::clone(&balancers),
         maglev: tiers.spread == Spread::Maglev,
@@ -83,9 +84,7 @@ pub fn cluster_with(setup: &Setup, rule: Make, reports_idle: bool) -> Cluster<Ho
         first: balancer_count,
         // A design whose service autoscales attaches the initial number of instances.
         present: settings.attachment().get(1).map_or(setup.nodes, |count| *count as u32),
-        weights: (0..backends).map(|index| overrides(index).weight).collect(),
-        is_backup: (0..backends).map(|index| overrides(index).backup).collect(),
-        connection_limits: (0..backends).map(connection_limit).collect(),
+        servers: (0..backends).map(server_options).collect(),
         flows,
         first_client,
         client_timeout: setup.workload.timeout,

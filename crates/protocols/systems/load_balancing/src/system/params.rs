@@ -278,11 +278,6 @@ impl BalancerSettings {
     pub(super) fn detects_outliers(&self) -> bool {
         self.outlier_errors > 0 || self.outlier_success > 0
     }
-
-    /// Whether the outcomes of ordinary requests can take a backend out of rotation.
-    pub(super) fn watches_requests(&self) -> bool {
-        self.max_fails > 0 || self.detects_outliers()
-    }
 }
 
 /// How many parameters all rules share.

@@ -198,20 +198,20 @@ impl Balancer {
             self.rule.answered(attempt.backend, now.saturating_sub(attempt.began), now);
         }
         if fails {
-            self.rule.failed(attempt.backend);
+            self.rule.failed(attempt.backend, peer.passive.max_fails);
         }
         let reached_error_limit = peer.outlier.record_outcome(is_success, config.settings.outlier_errors);
         if !fails {
             self.record_passive_success(attempt.backend, ctx);
-        } else if config.settings.max_fails > 0 {
-            let left_out = peer.passive.failed(now, config.settings.max_fails, config.settings.fail_timeout);
-            let fails = peer.passive.fails;
+        } else if peer.passive.is_on() {
+            let left_out = peer.passive.failed(now);
+            let passive = peer.passive;
             self.peers.invalidate();
             self.ledger.ejections += u64::from(left_out);
             if left_out && !self.peers.is_lone() {
                 ctx.notable(|| {
-                    let text = Text::new("lb-left-out").with("node", node).with("fails", fails);
-                    text.with("span", Arg::Time(config.settings.fail_timeout))
+                    let text = Text::new("lb-left-out").with("node", node).with("fails", passive.fails);
+                    text.with("span", Arg::Time(passive.fail_timeout))
                 });
             }
         }
@@ -226,8 +226,7 @@ impl Balancer {
     /// Records an outcome that passive checks do not count as a failure, which may put the backend back in
     /// rotation.
     pub(super) fn record_passive_success(&mut self, backend: u32, ctx: &mut Ctx<'_, Tier>) {
-        let max_fails = self.config.settings.max_fails;
-        if max_fails > 0 && self.peers.all[backend as usize].passive.succeeded(max_fails) {
+        if self.peers.all[backend as usize].passive.succeeded() {
             self.peers.enter_rotation(backend, ctx.elapsed());
             let node = self.node(backend);
             if !self.peers.is_lone() {

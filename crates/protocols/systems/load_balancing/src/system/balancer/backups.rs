@@ -16,7 +16,7 @@ impl BalancerConfig {
     /// Splits the healthy backends into those in rotation and those on standby.
     pub(in crate::system) fn split_standby(&self, healthy: Vec<u32>) -> (Vec<u32>, Vec<u32>) {
         let (mut backups, primaries): (Vec<u32>, Vec<u32>) =
-            healthy.into_iter().partition(|backend| self.is_backup[*backend as usize]);
+            healthy.into_iter().partition(|backend| self.servers[*backend as usize].is_backup);
         if !primaries.is_empty() {
             return (primaries, backups);
         }
@@ -36,7 +36,7 @@ impl Balancer {
 
     /// Logs the first success after the rotation has changed from primaries to backups, or back.
     pub(super) fn log_backup_change(&mut self, backend: u32, ctx: &mut Ctx<'_, Tier>) {
-        let is_backup = self.config.is_backup[backend as usize];
+        let is_backup = self.config.servers[backend as usize].is_backup;
         if is_backup != self.uses_backups && self.peers.usable.contains(&backend) {
             self.uses_backups = is_backup;
             let text = if is_backup { Text::new("lb-backup-serves") } else { Text::new("lb-primary-serves") };

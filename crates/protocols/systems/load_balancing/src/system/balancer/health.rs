@@ -25,15 +25,15 @@ impl Balancer {
         if let Some((start, limit)) = peer.outlier.ejection(settings.outlier_ejection) {
             return Some(Exclusion::Ejected { elapsed: now.saturating_sub(start), limit });
         }
-        let limit = settings.fail_timeout;
-        let until = peer.passive.left_out(now, settings.max_fails, limit)?;
+        let limit = peer.passive.fail_timeout;
+        let until = peer.passive.left_out(now)?;
         Some(Exclusion::Unavailable { elapsed: limit.saturating_sub(until - now), limit })
     }
 
     /// Returns the active checks in a row that contradict a backend's state, and the number that changes that state.
     pub(in crate::system) fn check_progress(&self, backend: usize) -> (u32, u32) {
-        let settings = &self.config.settings;
-        self.peers.all[backend].active_check.progress(settings.check_fall, settings.check_rise)
+        let server = &self.config.servers[backend];
+        self.peers.all[backend].active_check.progress(server.check_fall, server.check_rise)
     }
 
     /// Returns the consecutive failures that outlier detection has counted for a backend.

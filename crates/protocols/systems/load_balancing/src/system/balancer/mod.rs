@@ -17,6 +17,7 @@ mod passive;
 mod peers;
 mod probe;
 pub(super) mod retry_target;
+mod server_options;
 mod status;
 mod streaks;
 mod timeouts;
@@ -51,6 +52,7 @@ use netsplit_parts::proxy::Notice;
 use netsplit_parts::slab::Slab;
 pub use peers::Peer;
 use peers::Peers;
+pub(super) use server_options::ServerOptions;
 
 /// The approximate size of a rule's state per backend, in bytes.
 const RULE_BYTES_PER_BACKEND: usize = 16;
@@ -67,11 +69,8 @@ pub(crate) struct BalancerConfig {
     pub first: u32,
     /// The number of initial backends.
     pub present: u32,
-    /// The weight of each backend.
-    pub weights: Vec<u32>,
-    pub is_backup: Vec<bool>,
-    /// The `maxconn` of each backend, or 0 for no limit.
-    pub connection_limits: Vec<u32>,
+    /// The options of each backend, including the spares.
+    pub servers: Vec<ServerOptions>,
     /// The hash of each client, in node order from `first_client`.
     pub flows: Arc<Vec<u64>>,
     pub first_client: u32,
@@ -84,7 +83,21 @@ pub(crate) struct BalancerConfig {
 impl BalancerConfig {
     /// Whether any backend has a connection limit, so that requests can queue in the balancer.
     pub(crate) fn limits_connections(&self) -> bool {
-        self.connection_limits.iter().any(|limit| *limit > 0)
+        self.servers.iter().any(|server| server.maxconn > 0)
+    }
+
+    /// The interval of the first backend that has active health checks.
+    pub(crate) fn check_interval(&self) -> Option<Nanos> {
+        self.servers.iter().map(|server| server.check_interval).find(|interval| *interval > 0)
+    }
+
+    pub(crate) fn has_passive_checks(&self) -> bool {
+        self.servers.iter().any(|server| server.max_fails > 0)
+    }
+
+    /// Whether the outcomes of ordinary requests can take a backend out of rotation.
+    pub(crate) fn watches_requests(&self) -> bool {
+        self.settings.detects_outliers() || self.has_passive_checks()
     }
 }
 
@@ -222,7 +235,7 @@ impl Balancer {
     /// Whether a health check excludes this backend at elapsed time `now`. Panic mode excludes none.
     pub fn leaves_out(&self, backend: u32, now: Nanos) -> bool {
         let member_count = self.peers.members().count();
-        let is_excluded = |peer: &Peer| peer.is_out(now, member_count == 1, &self.config);
+        let is_excluded = |peer: &Peer| peer.is_out(now, member_count == 1);
         let healthy = self.peers.members().filter(|(_, peer)| !is_excluded(peer)).count();
         let panic = healthy * 100 < member_count * self.config.settings.panic_threshold as usize;
         !panic && is_excluded(&self.peers.all[backend as usize])
@@ -235,7 +248,7 @@ impl Balancer {
 
     /// Finds a backend that is in rotation although a health check excludes it.
     pub(super) fn excluded_in_rotation(&self) -> Option<u32> {
-        self.peers.excluded_in_rotation(&self.config)
+        self.peers.excluded_in_rotation()
     }
 
     pub(super) fn node(&self, backend: u32) -> NodeId {

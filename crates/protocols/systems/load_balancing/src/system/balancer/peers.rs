@@ -6,11 +6,11 @@ use netsplit_sim::time::Nanos;
 use super::super::super::rule::View;
 use super::super::params::{BackupPolicy, PlantedBug};
 use super::super::rate::Rate;
-use super::BalancerConfig;
 use super::outlier::Outlier;
 use super::passive::Passive;
 use super::probe::ActiveCheck;
 use super::streaks::Streak;
+use super::{BalancerConfig, ServerOptions};
 
 /// A balancer's state for one backend.
 #[derive(Clone, Copy, Debug)]
@@ -22,6 +22,8 @@ pub struct Peer {
     pub weight: u32,
     /// The limit on `open`, or 0 for none.
     maxconn: u32,
+    /// The slow start window, or 0 for none.
+    pub(crate) slow_start: Nanos,
     /// Whether the backend is registered and not draining.
     pub(crate) member: bool,
     /// The total number of attempts sent to the backend.
@@ -43,10 +45,8 @@ impl Peer {
     }
 
     /// Whether any health check excludes the backend. NGINX's passive checks never exclude a `lone` backend.
-    pub(super) fn is_out(&self, now: Nanos, lone: bool, config: &BalancerConfig) -> bool {
-        let passive =
-            || self.passive.left_out(now, config.settings.max_fails, config.settings.fail_timeout).is_some();
-        self.active_check.down || self.outlier.is_out() || (!lone && passive())
+    pub(super) fn is_out(&self, now: Nanos, lone: bool) -> bool {
+        self.active_check.down || self.outlier.is_out() || (!lone && self.passive.left_out(now).is_some())
     }
 
     pub(super) fn digest(&self) -> u64 {
@@ -73,7 +73,7 @@ pub(super) struct Peers {
     pub open: u64,
     /// The total weight of the backends in rotation.
     pub weight: u64,
-    /// Whether all backends in rotation have the same weight.
+    /// Whether all backends in rotation have the same weight, and none has a slow start.
     pub has_equal_weights: bool,
     /// The backends in rotation that are below their connection limit.
     pub ready: Vec<u32>,
@@ -103,25 +103,27 @@ pub(super) struct Peers {
 
 impl Peers {
     pub(super) fn new(config: &BalancerConfig) -> Self {
-        let peer = |index: u32| Peer {
+        let count = config.servers.len();
+        let peer = |(index, server): (u32, &ServerOptions)| Peer {
             open: 0,
             others: 0,
-            weight: config.weights[index as usize],
-            maxconn: config.connection_limits[index as usize],
+            weight: server.weight,
+            maxconn: server.maxconn,
+            slow_start: server.slow_start,
             member: index < config.present,
             tries: 0,
             entered_rotation_at: Nanos::MAX,
             incarnation: 0,
-            passive: Passive::default(),
+            passive: Passive::new(server.max_fails, server.fail_timeout),
             outlier: Outlier::default(),
             active_check: ActiveCheck::default(),
         };
         Self {
-            all: (0..config.weights.len() as u32).map(peer).collect(),
-            load: vec![0; config.weights.len()],
+            all: (0..).zip(&config.servers).map(peer).collect(),
+            load: vec![0; count],
             usable: Vec::new(),
             overflow: Vec::new(),
-            is_in_rotation: vec![false; config.weights.len()],
+            is_in_rotation: vec![false; count],
             open: 0,
             weight: 0,
             has_equal_weights: true,
@@ -133,8 +135,8 @@ impl Peers {
             usable_valid_until: Nanos::MAX,
             rotation_version: 0,
             recomputed_at: 0,
-            recent_attempts: DisplayOnly(vec![Rate::default(); config.weights.len()]),
-            streaks: vec![Streak::default(); config.weights.len()],
+            recent_attempts: DisplayOnly(vec![Rate::default(); count]),
+            streaks: vec![Streak::default(); count],
             failing_in_rotation: None,
             last_failing: None,
         }
@@ -166,16 +168,9 @@ impl Peers {
         let mut usable: Vec<u32> = if config.tiers.broken == PlantedBug::PicksUnhealthyBackends {
             members().collect()
         } else {
-            members().filter(|index| !self.all[*index as usize].is_out(now, count == 1, config)).collect()
+            members().filter(|index| !self.all[*index as usize].is_out(now, count == 1)).collect()
         };
-        let left_out = |index| {
-            self.all[index as usize].passive.left_out(
-                now,
-                config.settings.max_fails,
-                config.settings.fail_timeout,
-            )
-        };
-        let until = members().filter_map(left_out).min();
+        let until = members().filter_map(|index| self.all[index as usize].passive.left_out(now)).min();
         let panic = usable.len() * 100 < count * config.settings.panic_threshold as usize;
         if panic {
             usable = members().collect();
@@ -195,7 +190,8 @@ impl Peers {
             }
             let weights = || usable.iter().map(|index| self.all[*index as usize].weight);
             self.weight = weights().map(u64::from).sum();
-            self.has_equal_weights = weights().min() == weights().max();
+            let has_slow_start = usable.iter().any(|index| self.all[*index as usize].slow_start > 0);
+            self.has_equal_weights = weights().min() == weights().max() && !has_slow_start;
             self.usable = usable;
             self.update_total_load();
             self.generation += 1;
@@ -223,7 +219,8 @@ impl Peers {
         peer.open += 1;
         peer.tries += 1;
         self.recent_attempts.0[index].record(now);
-        if self.is_in_rotation[index] && self.streaks[index].extend(peer.open, now, config) {
+        let server = &config.servers[index];
+        if self.is_in_rotation[index] && self.streaks[index].extend(peer.open, now, server, config) {
             self.failing_in_rotation = Some(backend);
         }
         if self.streaks[index].is_failing {
@@ -234,9 +231,9 @@ impl Peers {
             self.open += 1;
         }
         self.is_ready_stale |= !peer.has_capacity();
-        if config.settings.max_fails > 0 && peer.passive.fails > 0 {
-            peer.passive.picked(now, config.settings.fail_timeout);
-            self.is_usable_stale |= peer.passive.fails >= config.settings.max_fails;
+        if peer.passive.fails > 0 {
+            peer.passive.picked(now);
+            self.is_usable_stale |= peer.passive.fails >= peer.passive.max_fails;
         }
     }
 
@@ -260,9 +257,9 @@ impl Peers {
     }
 
     /// Finds a backend that a health check excluded at the last recomputation, but that is in rotation.
-    pub(super) fn excluded_in_rotation(&self, config: &BalancerConfig) -> Option<u32> {
+    pub(super) fn excluded_in_rotation(&self) -> Option<u32> {
         let lone = self.is_lone();
-        let is_excluded = |index: &u32| self.all[*index as usize].is_out(self.recomputed_at, lone, config);
+        let is_excluded = |index: &u32| self.all[*index as usize].is_out(self.recomputed_at, lone);
         self.usable.iter().copied().find(|index| !self.panic && is_excluded(index))
     }
 
@@ -297,8 +294,7 @@ impl Peers {
             ready,
             open_in_rotation: self.open,
             weight_in_rotation: self.weight,
-            has_equal_weights: self.has_equal_weights && config.settings.slow_start == 0,
-            slow_start: config.settings.slow_start,
+            has_equal_weights: self.has_equal_weights,
             slow_start_percent: config.settings.slow_start_least,
             now,
             first: config.first,

@@ -83,8 +83,9 @@ impl Balancer {
     pub(super) fn start_checks(&mut self, backend: u32, ctx: &mut Ctx<'_, Tier>) {
         let active_check = &mut self.peers.all[backend as usize].active_check;
         *active_check = ActiveCheck { timer: active_check.timer, ..ActiveCheck::default() };
-        if self.config.settings.check_interval > 0 {
-            active_check.wake_after(self.config.settings.check_interval, backend, ctx);
+        let interval = self.config.servers[backend as usize].check_interval;
+        if interval > 0 {
+            active_check.wake_after(interval, backend, ctx);
         }
     }
 
@@ -135,7 +136,6 @@ impl Balancer {
         is_success: bool,
         ctx: &mut Ctx<'_, Tier>,
     ) {
-        let (fall, rise) = (self.config.settings.check_fall, self.config.settings.check_rise);
         let now = ctx.elapsed();
         let Some(peer) = self.peers.all.get_mut(backend as usize) else { return };
         let Some((outstanding, sent)) = peer.active_check.outstanding else { return };
@@ -144,8 +144,9 @@ impl Balancer {
         }
         let is_success = is_success && now.saturating_sub(sent) <= self.config.settings.check_timeout;
         let first = !peer.active_check.has_result;
-        let has_changed = peer.active_check.record_result(is_success, fall, rise);
-        peer.active_check.wake_after(self.config.settings.check_interval, backend, ctx);
+        let server = self.config.servers[backend as usize];
+        let has_changed = peer.active_check.record_result(is_success, server.check_fall, server.check_rise);
+        peer.active_check.wake_after(server.check_interval, backend, ctx);
         let down = peer.active_check.down;
         // A successful check ends the outlier ejection of a backend that is up.
         let ends_ejection = is_success && !down && peer.outlier.end_ejection();
@@ -160,10 +161,10 @@ impl Balancer {
         if down {
             self.peers.invalidate();
             let text = Text::new(if first { "lb-check-dead" } else { "lb-check-down" });
-            ctx.notable(|| text.with("node", node).with("fall", fall));
+            ctx.notable(|| text.with("node", node).with("fall", server.check_fall));
         } else {
             self.peers.enter_rotation(backend, now);
-            ctx.notable(|| Text::new("lb-check-up").with("node", node).with("rise", rise));
+            ctx.notable(|| Text::new("lb-check-up").with("node", node).with("rise", server.check_rise));
         }
     }
 }

@@ -32,8 +32,7 @@ impl Balancer {
     /// Returns, for each backend, whether a health check currently keeps it out of rotation.
     pub(in crate::system) fn ejections(&self, now: Nanos) -> Vec<bool> {
         let lone = self.peers.is_lone();
-        let is_ejected =
-            |peer: &super::Peer| peer.member && !self.peers.panic && peer.is_out(now, lone, &self.config);
+        let is_ejected = |peer: &super::Peer| peer.member && !self.peers.panic && peer.is_out(now, lone);
         self.peers.all.iter().map(is_ejected).collect()
     }
 

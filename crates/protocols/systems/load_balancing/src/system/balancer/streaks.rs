@@ -9,7 +9,7 @@ use netsplit_sim::view::Text;
 use netsplit_sim::watch::Violation;
 
 use super::super::declare::{SURVIVES_BACKEND_FAILURE, promises_ejection};
-use super::{Balancer, BalancerConfig};
+use super::{Balancer, BalancerConfig, ServerOptions};
 
 /// The shortest streak that is more than "a few failures".
 const MIN_LENGTH: u32 = 10;
@@ -28,9 +28,15 @@ pub(super) struct Streak {
 impl Streak {
     /// Adds an attempt, and returns whether the health checks should have removed the backend by now. `open` is the number of
     /// attempts in flight.
-    pub(super) fn extend(&mut self, open: u32, now: Nanos, config: &BalancerConfig) -> bool {
+    pub(super) fn extend(
+        &mut self,
+        open: u32,
+        now: Nanos,
+        server: &ServerOptions,
+        config: &BalancerConfig,
+    ) -> bool {
         let settings = &config.settings;
-        let long = MIN_LENGTH.max(2 * settings.max_fails.max(settings.outlier_errors));
+        let long = MIN_LENGTH.max(2 * server.max_fails.max(settings.outlier_errors));
         self.length = self.length.saturating_add(1);
         if self.length <= long {
             self.long_since = now;
@@ -41,8 +47,8 @@ impl Streak {
         let clients_timed_out = config.client_timeout > 0 && config.client_timeout < duration;
         let have_failed = self.length.saturating_sub(open) >= long || clients_timed_out;
         // A check that began before the failure may still pass.
-        let checks = if settings.check_interval > 0 { settings.check_fall + 1 } else { 0 };
-        let detection_time = u64::from(checks) * (settings.check_interval + settings.check_timeout);
+        let checks = if server.check_interval > 0 { server.check_fall + 1 } else { 0 };
+        let detection_time = u64::from(checks) * (server.check_interval + settings.check_timeout);
         self.is_failing = have_failed && duration > MIN_DURATION && promises_ejection(settings);
         self.is_failing && duration > detection_time
     }

@@ -41,7 +41,7 @@ impl Balancer {
             }
             let lone = self.peers.is_lone();
             let rows = self.peers.members().map(|(index, peer)| {
-                let is_excluded = peer.is_out(status.elapsed, lone, &self.config);
+                let is_excluded = peer.is_out(status.elapsed, lone);
                 (self.node(index).0, peer.open.to_string(), u32::from(is_excluded))
             });
             view.items.push(Item::Matrix("lb-open-by-backend", rows.collect()));
@@ -111,9 +111,7 @@ pub(in super::super) fn overview(
         total += open;
         let tries = balancers.iter().map(|balancer| balancer.peers.all[index].tries).sum();
         view.routed_requests.push((first.node(index as u32).0, tries));
-        let excludes = |first: &&Balancer| {
-            first.peers.all[index].is_out(first.last_event_at, members == 1, &first.config)
-        };
+        let excludes = |first: &&Balancer| first.peers.all[index].is_out(first.last_event_at, members == 1);
         if balancers.iter().any(excludes) {
             ejected += 1;
             view.bands.push(("ejected", format!("b{}", index + 1), index as u32 + 1));

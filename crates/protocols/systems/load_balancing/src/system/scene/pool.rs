@@ -156,8 +156,7 @@ impl<'a> Pool<'a> {
     }
 
     pub(super) fn has_health_checks(&self) -> bool {
-        let settings = &self.config.settings;
-        settings.check_interval > 0 || settings.watches_requests()
+        self.config.check_interval().is_some() || self.config.watches_requests()
     }
 
     pub(super) fn live_balancers(&self) -> usize {

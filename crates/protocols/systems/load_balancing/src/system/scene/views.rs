@@ -47,7 +47,7 @@ pub(super) fn add_board(scene: &mut Scene, pool: &Pool<'_>) {
 
 /// Returns whether the board shows request counts. With passive health checks, it shows failures instead.
 fn shows_load(pool: &Pool<'_>) -> bool {
-    pool.config.settings.max_fails == 0
+    !pool.config.has_passive_checks()
 }
 
 fn belief(pool: &Pool<'_>, (node, balancer): (u32, &Balancer), index: usize, backend: &Member<'_>) -> Chip {
@@ -59,7 +59,7 @@ fn belief(pool: &Pool<'_>, (node, balancer): (u32, &Balancer), index: usize, bac
         let tone = if backend.jobs.total() >= load + MISLEADING_GAP { Tone::Warning } else { Tone::Normal };
         Chip::new(count(load)).fill(Fill::Tinted).tone(tone)
     } else if failures > 0 {
-        Chip::new(text!("scene-part", part = failures, total = pool.config.settings.max_fails))
+        Chip::new(text!("scene-part", part = failures, total = pool.config.servers[index].max_fails))
             .tone(Tone::Warning)
     } else {
         healthy()

@@ -15,7 +15,8 @@ impl Rotation<'_> {
             Symptom::Frozen => settings.check_kind != Check::Tcp,
             Symptom::Errors | Symptom::Slow => settings.check_kind == Check::Deep,
         };
-        let has_checks = settings.check_interval > 0;
+        let server = &self.tiers.config.servers[backend];
+        let has_checks = server.check_interval > 0;
         if self.balancer.is_in_panic() {
             let wait = wait.with("detection", "panic").with("percent", settings.panic_threshold);
             wait.adjustable("panic_threshold")
@@ -23,7 +24,7 @@ impl Rotation<'_> {
             let (failed, needed) = self.balancer.check_progress(backend);
             let wait = wait.with("detection", "active").tally(failed.into(), needed.into());
             wait.adjustable("check_interval").vary("check_fall")
-        } else if settings.watches_requests() {
+        } else if server.max_fails > 0 || settings.detects_outliers() {
             self.vary_checks(self.with_passive_detection(wait, backend, symptom), symptom)
         } else if has_checks {
             let detection = if symptom == Symptom::Frozen { "tcp" } else { "shallow" };
@@ -43,7 +44,8 @@ impl Rotation<'_> {
         let settings = &config.settings;
         let counts_errors =
             self.tiers.retries(Symptom::Errors) && !self.tiers.withholds_resends(Symptom::Errors);
-        let is_passive = settings.max_fails > 0
+        let max_fails = config.servers[backend].max_fails;
+        let is_passive = max_fails > 0
             && self.included.len() + self.excluded.len() + self.standby.len() > 1
             && (symptom != Symptom::Errors || counts_errors);
         let is_outlier = settings.outlier_errors > 0 && self.balancer.may_eject();
@@ -64,7 +66,7 @@ impl Rotation<'_> {
             };
             wait.with("detection", detection).with("timeout", Arg::Time(timeout)).adjustable(setting)
         } else if is_passive {
-            wait.with("detection", "passive").with("fails", settings.max_fails).adjustable("max_fails")
+            wait.with("detection", "passive").with("fails", max_fails).adjustable("max_fails")
         } else {
             let failures = self.balancer.consecutive_failures(backend);
             let wait =

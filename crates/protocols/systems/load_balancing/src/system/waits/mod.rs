@@ -128,13 +128,14 @@ impl<'a> Tiers<'a> {
             algorithm => algorithm,
         };
         let settings = &self.config.settings;
-        let checks = match settings.check_interval {
-            0 if settings.watches_requests() => "passive",
-            0 => "off",
-            _ => "active",
+        let interval = self.config.check_interval();
+        let checks = match interval {
+            Some(_) => "active",
+            None if self.config.watches_requests() => "passive",
+            None => "off",
         };
         let rule = Reason::standing_rule(Text::new("why-lb-rule")).with("algorithm", algorithm);
-        let mut rule = rule.with("checks", checks).with("interval", Arg::Time(settings.check_interval));
+        let mut rule = rule.with("checks", checks).with("interval", Arg::Time(interval.unwrap_or(0)));
         let has_shed = self.balancers.iter().any(|(_, balancer)| balancer.ledger().shed() > 0);
         for (id, limit) in [("maxconn", settings.maxconn), ("max_open", settings.max_open)] {
             if has_shed && limit > 0 {

@@ -121,13 +121,13 @@ impl<'a> Rotation<'a> {
         let wait =
             Reason::degrading(Text::new("why-lb-affinity")).by([self.node]).awaiting([self.node_of(backend)]);
         Some(
-            wait.with("connections", self.tiers.config.connection_limits[backend])
+            wait.with("connections", self.tiers.config.servers[backend].maxconn)
                 .adjustable("preserve_affinity"),
         )
     }
 
     fn backups_in_use(&self) -> Option<Reason> {
-        self.tiers.config.is_backup[*self.included.first()?].then(|| {
+        self.tiers.config.servers[*self.included.first()?].is_backup.then(|| {
             let wait = Reason::tolerated(Text::new("why-lb-backups")).by([self.node]);
             let wait = wait.awaiting(self.included.iter().map(|backend| self.node_of(*backend)));
             wait.with("policy", self.tiers.context.settings().choice("backup_policy"))
