@@ -79,6 +79,11 @@ pub trait Watch<N>: Clone + Default + 'static {
         None
     }
 
+    /// The number of acknowledged writes that conflicts have discarded, in a system where only the watch can tell.
+    fn discarded_writes(&self, _nodes: &[N]) -> Option<u64> {
+        None
+    }
+
     /// Estimates the heap bytes that a clone allocates. Leave out shared data; a few kilobytes can be
     /// ignored.
     fn heap_bytes(&self) -> usize {

@@ -70,3 +70,25 @@ fn a_write_that_was_never_acknowledged_is_not_lost() {
     let document = two_writes(&anti_entropy(), &json!([cut(), slow_clock(), stall]));
     assert_eq!(final_number(document, "lost_writes"), 0.0);
 }
+
+#[test]
+fn a_register_that_keeps_one_of_two_concurrent_writes_loses_the_other() {
+    for (kind, lost_in_conflict) in [("last_writer", 1.0), ("multi_value", 0.0)] {
+        let system =
+            json!({"algorithm": "crdt_register", "nodes": 2, "params": {"type": kind, "interval": "100ms"}});
+        let lost = |faults| final_number(two_writes(&system, &faults), "lost_writes");
+        assert_eq!(lost(json!([])), 0.0, "{kind}");
+        assert_eq!(lost(json!([cut()])), lost_in_conflict, "{kind}");
+    }
+}
+
+#[test]
+fn a_cart_that_keeps_the_last_write_loses_concurrent_items() {
+    let lost = |versions: &str| {
+        let system = json!({"algorithm": "dynamo", "params": {"versioning": versions}});
+        let workload = json!({"mode": "closed", "clients": 4, "keys": 1, "think": "20ms"});
+        final_number(json!({"system": system, "duration": "1s", "workload": workload}), "lost_writes")
+    };
+    assert!(lost("last_write") > 0.0);
+    assert_eq!(lost("dots"), 0.0);
+}

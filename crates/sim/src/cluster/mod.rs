@@ -98,6 +98,10 @@ pub trait Simulation {
     fn skipped_check(&self, _invariant: &str) -> Option<Text> {
         None
     }
+    /// See [`Watch::discarded_writes`].
+    fn discarded_writes(&self) -> Option<u64> {
+        None
+    }
     /// Moves the observations recorded since the last call to the end of `into`.
     fn drain(&mut self, into: &mut Vec<Observation>);
     /// Describes a node for display. See [`Node::observe`].
@@ -451,6 +455,10 @@ impl<N: Node> Simulation for Cluster<N> {
 
     fn skipped_check(&self, invariant: &str) -> Option<Text> {
         self.nodes.watch.skipped_check(invariant)
+    }
+
+    fn discarded_writes(&self) -> Option<u64> {
+        self.nodes.watch.discarded_writes(&self.nodes.states)
     }
 
     fn drain(&mut self, into: &mut Vec<Observation>) {

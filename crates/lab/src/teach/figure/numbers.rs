@@ -72,7 +72,8 @@ fn lost_writes(run: &Experiment) -> Option<f64> {
         Some(index) => CurrentValues::new(run).of_series(index),
         None => {
             let missing = count_if_cheap(run).unwrap_or_else(|| values_for_picture(run).len() as u64);
-            Some((missing + overtaken_writes::count(run)) as f64)
+            let discarded = run.simulation.discarded_writes().unwrap_or_else(|| overtaken_writes::count(run));
+            Some((missing + discarded) as f64)
         }
     }
 }
@@ -86,7 +87,9 @@ fn stale_reads(run: &Experiment) -> Option<f64> {
 /// Returns the id of each number that a run has.
 pub(super) fn ids(run: &Experiment) -> impl Iterator<Item = &'static str> {
     let own = run.instance().algorithm().series.iter().map(|series| series.id);
-    let can_lose = run.instance().lost_writes.is_some() || own.clone().any(|id| id == DROPPED_WRITES_SERIES);
+    let can_lose = run.instance().lost_writes.is_some()
+        || run.simulation.discarded_writes().is_some()
+        || own.clone().any(|id| id == DROPPED_WRITES_SERIES);
     let has_shares = !request_counts(run).is_empty();
     let applies =
         move |it: &&Common| (can_lose || it.id != LOST_WRITES_SERIES) && (has_shares || it.unit != PERCENT);

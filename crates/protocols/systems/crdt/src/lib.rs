@@ -19,6 +19,7 @@ mod cast;
 mod clock;
 mod counter;
 mod deltas;
+mod discarded;
 mod durable;
 mod history;
 mod message;
@@ -63,7 +64,7 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::{Model, Object, ReplicatedType};
 use netsplit_parts::record::{
-    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, Setup, Start, System, Uses,
+    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, Needs, REPLICATION, Setup, Start, System, Uses,
 };
 
 /// Everything that this crate registers.
@@ -89,9 +90,10 @@ static GROW_ONLY_OPERATIONS: &[Object] =
     &[replicated_object(ReplicatedType::Counter, &[(Function::Add, 1), (Function::Read, 1)])];
 
 const STRONG_CONVERGENCE: Invariant =
-    Invariant::equivalent_to("strong_convergence", "same_updates_same_value");
-const AS_SPECIFIED: Invariant = Invariant::equivalent_to("as_specified", "as_updates_say");
-const LINEARIZABLE: Invariant = Invariant::equivalent_to("linearizable", "latest_seen");
+    Invariant::equivalent_to("strong_convergence", "same_updates_same_value").needs(Needs::Write);
+const AS_SPECIFIED: Invariant =
+    Invariant::equivalent_to("as_specified", "as_updates_say").needs(Needs::Write);
+const LINEARIZABLE: Invariant = Invariant::equivalent_to("linearizable", "latest_seen").needs(Needs::Read);
 
 /// The declarations that all four data types share.
 const REPLICAS: Algorithm = Algorithm {
@@ -155,7 +157,7 @@ pub static COUNTER: Algorithm = Algorithm {
         STRONG_CONVERGENCE,
         AS_SPECIFIED,
         LINEARIZABLE,
-        Invariant::equivalent_to("enough", "not_below_zero"),
+        Invariant::equivalent_to("enough", "not_below_zero").needs(Needs::Write),
     ],
     start: START,
     ..REPLICAS

@@ -10,7 +10,9 @@ use netsplit_sim::watch;
 use netsplit_sim::watch::Violation;
 
 use super::clock::{SITES, Vector};
+use super::discarded::DiscardedWrites;
 use super::replica::Replica;
+use super::settings::Data;
 use super::spec;
 use super::update::Update;
 use super::value::Value;
@@ -37,6 +39,7 @@ pub struct Watch {
     last_updates: Vector,
     /// The last update that each site acknowledged to a client.
     acknowledged: Vector,
+    discarded: DiscardedWrites,
     reported: [bool; INVARIANTS.len()],
     /// The violations of the latest event that have not been returned yet.
     pending: VecDeque<Violation>,
@@ -50,6 +53,7 @@ impl Watch {
             // replicated.
             let survives = |old: &Arc<Update>| old.dot.site != site || old.dot.number < number;
             self.updates.iter_mut().for_each(|(_, updates)| updates.retain(survives));
+            self.discarded.forget(update.dot);
         }
         self.last_updates[site as usize] = number;
         self.updates.get_or_insert_with(update.key, Vec::new).push(Arc::clone(update));
@@ -79,6 +83,10 @@ impl Watch {
         let missed = |update: &&Arc<Update>| update.dot.is_in(&self.acknowledged) && !update.dot.is_in(seen);
         updates.map_or(0, |updates| updates.iter().filter(missed).count())
     }
+}
+
+fn is_register(replica: &Replica) -> bool {
+    replica.rules.kind.data() == Data::Register
 }
 
 /// Finds a replica with the same updates but a different value, and returns its index, the key and that
@@ -116,8 +124,14 @@ impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
         is_skipped.then(|| Text::new("crdt-check-skipped").with("limit", MAX_CHECKED_UPDATES as u64))
     }
 
+    fn discarded_writes(&self, nodes: &[N]) -> Option<u64> {
+        let replica = nodes.first()?.server()?;
+        is_register(replica).then(|| self.discarded.count(&self.acknowledged))
+    }
+
     fn heap_bytes(&self) -> usize {
-        self.updates.values().map(|updates| 40 + 8 * updates.len()).sum()
+        let updates: usize = self.updates.values().map(|updates| 40 + 8 * updates.len()).sum();
+        updates + self.discarded.heap_bytes()
     }
 
     /// - `as_updates_say`: a replica's value matches the specification for the updates it has seen.
@@ -128,6 +142,10 @@ impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
         let replica = nodes.get(node_id.index())?.server()?;
         let latest_event = &replica.latest_event;
         latest_event.created.iter().for_each(|update| self.remember(update));
+        if is_register(replica) {
+            latest_event.created.iter().for_each(|update| self.discarded.record(update, replica.sites));
+            self.discarded.check(replica);
+        }
         let acknowledged = &mut self.acknowledged[node_id.index().min(SITES - 1)];
         *acknowledged = replica.acknowledged.max(*acknowledged);
         let text = |id, key: u64| {

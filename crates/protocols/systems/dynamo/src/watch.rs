@@ -1,7 +1,7 @@
 //! Checks Dynamo's invariants with a global view of all nodes and client libraries.
 
 use netsplit_sim::node::NodeId;
-use netsplit_sim::small::Map;
+use netsplit_sim::small::{Map, Set};
 use netsplit_sim::view::Text;
 use netsplit_sim::watch;
 use netsplit_sim::watch::Violation;
@@ -21,6 +21,27 @@ struct Cart {
     acknowledged: Vec<(Version, bool)>,
     /// The items that a client has asked to delete.
     deleted: Vec<u64>,
+    /// The items and tombstones of acknowledged versions that a superseding version lacks.
+    lost: Set<u64>,
+}
+
+impl Cart {
+    /// Adds an acknowledged version, and counts what it drops from the others or they drop from it.
+    fn acknowledge(&mut self, new: &Version, is_strict: bool, versioning: Versioning) {
+        for (old, _) in &self.acknowledged {
+            let from_old = lost_items(old, new, &self.deleted, versioning);
+            let from_new = lost_items(new, old, &self.deleted, versioning);
+            self.lost.extend(from_old.into_iter().chain(from_new).map(|item| (item, ())));
+        }
+        if !self.acknowledged.iter().any(|(old, _)| old.covers(new, versioning)) {
+            self.acknowledged.retain(|(old, _)| !new.covers(old, versioning));
+            self.acknowledged.push((new.clone(), is_strict));
+            // A client that has read an older version can write a lost item back.
+            for item in new.items.iter() {
+                self.lost.remove(item);
+            }
+        }
+    }
 }
 
 /// Watches what coordinators and clients do.
@@ -86,10 +107,7 @@ impl Watch {
                 ]
             });
             lost = lost.or(losses.into_iter().find(|lost| !lost.is_empty()).map(|lost| (*key, lost)));
-            if !cart.acknowledged.iter().any(|(old, _)| old.covers(new, versioning)) {
-                cart.acknowledged.retain(|(old, _)| !new.covers(old, versioning));
-                cart.acknowledged.push((new.clone(), *is_strict));
-            }
+            cart.acknowledge(new, *is_strict, versioning);
         }
         let (key, lost) = lost?;
         self.claim_report(Check::ItemsStay).then(|| {
@@ -211,11 +229,15 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         self.check_acknowledged_there(nodes, node_id, up, versioning)
     }
 
+    fn discarded_writes(&self, _: &[N]) -> Option<u64> {
+        Some(self.carts.values().map(|cart| cart.lost.len() as u64).sum())
+    }
+
     fn heap_bytes(&self) -> usize {
         let carts = self.carts.values().map(|cart| {
             size_of::<(u64, Cart)>()
                 + cart.acknowledged.len() * size_of::<(Version, bool)>()
-                + 8 * cart.deleted.len()
+                + 8 * (cart.deleted.len() + cart.lost.len())
         });
         let before = self.acked_before_get.values().map(|acked| 32 + acked.len() * size_of::<Version>());
         carts.sum::<usize>() + before.sum::<usize>()

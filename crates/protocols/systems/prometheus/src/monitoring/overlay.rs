@@ -355,6 +355,9 @@ impl Simulation for Monitored {
     fn skipped_check(&self, invariant: &str) -> Option<Text> {
         self.system.skipped_check(invariant)
     }
+    fn discarded_writes(&self) -> Option<u64> {
+        self.system.discarded_writes()
+    }
     fn overview(&self) -> ClusterView {
         self.system.overview()
     }
