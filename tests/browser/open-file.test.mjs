@@ -205,3 +205,12 @@ test('an embed ignores a dropped file and does not navigate to it', async () => 
   assert.equal(await heading(page, 'My run').count(), 0);
   errors.none();
 });
+
+slowTest('a notice names the fields of a file that its run ignores', async () => {
+  const { page, errors } = await site.open(RUN);
+  await pick(page, 'a.json', json('Large values', { workload: { value_bytes: 1000000 } }));
+  await heading(page, 'Large values').waitFor();
+  await page.getByText('workload.value_bytes has no effect').first().waitFor();
+  errors.none();
+  await page.close();
+});

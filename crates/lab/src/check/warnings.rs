@@ -50,7 +50,12 @@ impl Diagnostics<'_> {
 
     /// The warnings about fields, entries and settings that the run ignores.
     pub(crate) fn ignored_input(&self) -> Vec<String> {
-        [grader(self.experiment).ignored_entries(self.experiment), self.ignored_settings()].concat()
+        [self.ignored_entries(), self.ignored_settings()].concat()
+    }
+
+    /// The warnings about workload and network fields that the run does not use, and about faults that can have no target.
+    pub fn ignored_entries(&self) -> Vec<String> {
+        grader(self.experiment).ignored_entries(self.experiment)
     }
 
     /// The warnings that only the run so far can reveal, such as pods that use more CPU than their node has.

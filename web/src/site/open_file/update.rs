@@ -15,7 +15,7 @@ use crate::build::trace_import::entry::ImportMsg;
 use crate::session::context::Context;
 use crate::session::intent::Intent;
 use crate::session::intent::files::{ChosenFile, FileError};
-use crate::session::intent::overlay::Dialog;
+use crate::session::intent::overlay::{Dialog, Toast};
 use crate::session::navigation::code::opens_file;
 use crate::session::navigation::dialog::set_dialog;
 use crate::session::navigation::history::restore_cursor;
@@ -25,6 +25,8 @@ use crate::session::navigation::request::OpenRequest;
 use crate::session::simulation::Session;
 use crate::site::pages::entry::import_work;
 use crate::ui::browser::{self, Listener};
+
+const WARNING_DURATION_MS: f64 = 20_000.0;
 
 /// Listens for the script's event, whose `detail` is `[name, text, id of an error message, trace files]`.
 pub fn file_listener(dispatch: Callback<Intent>) -> Listener {
@@ -62,23 +64,33 @@ pub fn open_file(cx: &mut Context, file: &ChosenFile) {
     if !file.is_recording() && opens_file(file) {
         return cx.dispatch.emit(CodeMsg::OpenFile(Rc::new(file.clone())).into());
     }
-    match runnable_scenario(file) {
-        Ok(scenario) => {
+    match check_runnable(file) {
+        Ok(RunnableFile { scenario, warnings }) => {
             open_in_new_entry(cx, OpenRequest::Scenario(scenario), file.link().unwrap_or_default());
             // A recording opens at its end, where its verdict is known.
             restore_cursor(cx, file.is_recording().then_some(cx.run.scenario.duration.0));
+            if !warnings.is_empty() {
+                cx.show_toast(Toast::notice(warnings.join(" "), WARNING_DURATION_MS));
+            }
         }
         Err(error) => set_dialog(cx, Some(Dialog::BadFile(Rc::new(error)))),
     }
 }
 
+struct RunnableFile {
+    scenario: Box<Scenario>,
+    /// One sentence for each of the scenario's fields that its run ignores.
+    warnings: Vec<String>,
+}
+
 /// Returns the file's scenario after checking that it starts. Some problems, such as a fault on a node that does
 /// not exist, only show once the cluster is built.
-fn runnable_scenario(file: &ChosenFile) -> Result<Box<Scenario>, FileError> {
+fn check_runnable(file: &ChosenFile) -> Result<RunnableFile, FileError> {
     let scenario = file.scenario()?;
     let mut trial =
         resume_lesson(&scenario).map_or_else(|| Scenario::clone(&scenario), |lesson| lesson.base_scenario());
     // Without a cursor, the trial does not have to simulate up to it.
     trial.view.cursor = None;
-    Session::open(trial).map(|_| scenario).map_err(|problems| file.invalid(&problems))
+    let session = Session::open(trial).map_err(|problems| file.invalid(&problems))?;
+    Ok(RunnableFile { scenario, warnings: session.experiment().diagnostics().ignored_entries() })
 }
