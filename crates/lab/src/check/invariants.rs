@@ -10,6 +10,7 @@ use serde::Serialize;
 
 use crate::check::assumptions::broken_since;
 use crate::check::grade::{Grade, grade_violation};
+use crate::check::needed_operations::require;
 use crate::check::promises::{CheckResult, Evidence, PropertyKind};
 use crate::check::{byzantine, watched};
 use crate::i18n::numbers::format_time;
@@ -154,7 +155,6 @@ pub(super) fn skipped_check(experiment: &Experiment, invariant: &str) -> Option<
 /// invariants are not being monitored.
 pub(super) fn evidence_for_promise(experiment: &Experiment, promise_id: &str) -> Option<Evidence> {
     let declarations = experiment.instance().algorithm().invariants;
-    // `whole` means that the invariant is the entire promise.
     let invariant =
         declarations.iter().find(|declared| declared.is_whole_promise && declared.promise == promise_id)?;
     if !experiment.options.watch_invariants {
@@ -165,8 +165,9 @@ pub(super) fn evidence_for_promise(experiment: &Experiment, promise_id: &str) ->
         .filter(|record| record.event <= experiment.events() && record.violation.invariant == invariant.id)
         .collect();
     let Some(first) = records.first() else {
-        let kept = || Evidence { sentence: translate("judged-watched", &[]), ..Evidence::default() };
-        return Some(skipped_check(experiment, invariant.id).unwrap_or_else(kept));
+        let kept = Evidence { sentence: translate("judged-watched", &[]), ..Evidence::default() };
+        let evidence = skipped_check(experiment, invariant.id).unwrap_or(kept);
+        return Some(require(experiment, invariant.needs, evidence));
     };
     Some(Evidence {
         count: records.len() as u64,

@@ -38,6 +38,7 @@ pub mod invariants;
 mod latest_values;
 pub(crate) mod liveness;
 pub(crate) mod models;
+mod needed_operations;
 pub(crate) mod period;
 pub mod promises;
 pub mod remedy;

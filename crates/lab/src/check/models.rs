@@ -17,12 +17,14 @@ use netsplit_checker::versions::Order;
 use netsplit_checker::witness::witness;
 use netsplit_checker::{Call, Event, History, Outcome, Record, linear, sequential};
 use netsplit_protocols::operations;
+use netsplit_protocols::registry::Needs;
 use netsplit_sim::fault::FaultType;
 use netsplit_sim::small;
 use netsplit_sim::view::StoredData;
 
 use crate::check::disruptions::disruptions;
 use crate::check::latest_values::has_latest_values;
+use crate::check::needed_operations::require;
 use crate::check::promises::{Evidence, Gist};
 use crate::i18n::numbers::{format_duration, format_time};
 use crate::i18n::text::translate;
@@ -46,11 +48,15 @@ pub(crate) const MODEL_IDS: [&str; 10] = [
     "eventual",
 ];
 
-/// The models that only a read can violate.
-const NEED_READS: [&str; 4] = ["read_your_writes", "monotonic_reads", "writes_follow_reads", "fresh_reads"];
-/// The models that say nothing about a run without writes.
-const NEED_WRITES: [&str; 5] =
-    ["read_your_writes", "monotonic_writes", "writes_follow_reads", "lost_updates", DURABLE];
+/// The operations without which a model holds trivially.
+fn needs_of(model: &str) -> Needs {
+    match model {
+        "monotonic_reads" | "fresh_reads" => Needs::Read,
+        "monotonic_writes" | "lost_updates" | DURABLE => Needs::Write,
+        "read_your_writes" | "writes_follow_reads" => Needs::ReadAndWrite,
+        _ => Needs::Nothing,
+    }
+}
 
 /// Checks one state of a run against any number of models.
 ///
@@ -158,35 +164,7 @@ impl<'a> ModelChecker<'a> {
         if !self.applies(model) {
             return None;
         }
-        let mut evidence = self.check_applicable(model, step_budget)?;
-        if NEED_READS.contains(&model) {
-            evidence = self.requiring(Access::Read, evidence);
-        }
-        if NEED_WRITES.contains(&model) {
-            evidence = self.requiring(Access::Write, evidence);
-        }
-        Some(evidence)
-    }
-
-    /// Leaves a check without violations undecided, unless an operation of this kind has succeeded.
-    fn requiring(&self, access: Access, evidence: Evidence) -> Evidence {
-        let is_example = |record: &Record| {
-            record.succeeded() == Some(true)
-                && match self.history.call(record) {
-                    Some(Call::Read { .. }) => access == Access::Read,
-                    Some(Call::Write { .. }) => access == Access::Write,
-                    Some(Call::Cas { .. }) => true,
-                    _ => false,
-                }
-        };
-        if evidence.count > 0 || evidence.undecided || self.records.iter().any(is_example) {
-            return evidence;
-        }
-        let reason = match access {
-            Access::Read => "no-reads",
-            Access::Write => "no-writes",
-        };
-        Evidence { gist: Some(Gist::NoOperations), ..Evidence::undecided(reason) }
+        Some(require(self.experiment, needs_of(model), self.check_applicable(model, step_budget)?))
     }
 
     fn check_applicable(&self, model: &str, step_budget: u64) -> Option<Evidence> {
@@ -487,7 +465,7 @@ impl<'a> ModelChecker<'a> {
             return None;
         }
         let evidence = self.loss_evidence("read-lasts", &self.missing_values(Access::Read)?);
-        Some(self.requiring(Access::Read, evidence))
+        Some(require(self.experiment, Needs::Read, evidence))
     }
 
     /// Counts the acknowledged writes that were lost in any way. Returns `None` if that cannot be determined.
@@ -517,10 +495,13 @@ impl<'a> ModelChecker<'a> {
         let message = if divergent_keys == 0 { "eventual-none" } else { "eventual" };
         let args = [("replicas", replicas.len().to_string())];
         // Replicas that differ now may still converge, so this is never a violation.
-        Some(Evidence {
+        let evidence = Evidence {
             undecided: divergent_keys > 0,
             ..self.evidence(message, divergent_keys, Vec::new(), &args)
-        })
+        };
+        // Replicas that hold no data agree trivially.
+        let is_empty = self.data().replicas.iter().all(Vec::is_empty);
+        Some(require(self.experiment, if is_empty { Needs::Write } else { Needs::Nothing }, evidence))
     }
 
     fn has_topic(&self) -> bool {

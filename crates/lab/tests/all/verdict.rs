@@ -1,8 +1,9 @@
 //! Checks the consistency verdict and its explanation, on runs that are known to be correct or incorrect.
 
-use netsplit_lab::check::promises::{DEFAULT_STEP_BUDGET, check_one};
+use netsplit_lab::check::promises::{DEFAULT_STEP_BUDGET, check_declared, check_one};
 use netsplit_lab::scenario::{Duration, Fault, Operation, Scenario, Target};
 use netsplit_lab::{Experiment, Grade};
+use netsplit_protocols::operations::{Model, Object};
 use netsplit_testkit::stories::seek_to_end;
 use netsplit_testkit::{documents, results};
 
@@ -284,4 +285,41 @@ fn a_guarantee_is_undecided_without_the_operations_that_it_is_about() {
             assert_eq!(check(id).grade, Grade::Kept, "{id}");
         }
     }
+}
+
+/// The guarantees of systems with clients that are about what the servers do on their own.
+const ABOUT_SERVERS: [&str; 4] =
+    ["bully.one_coordinator", "leases.one_holder", "redis_cluster.one_owner", "ring.one_coordinator"];
+
+#[test]
+fn idle_clients_are_no_evidence_for_a_guarantee() {
+    let mut unsupported = Vec::new();
+    for algorithm in netsplit_protocols::registry::algorithms() {
+        let is_about_data = |object: &Object| object.model != Model::Work;
+        let document =
+            serde_json::json!({"duration": "1s", "system": algorithm.id, "workload": {"start": "1h"}});
+        let run = documents::run(&document);
+        if !(algorithm.uses)(run.instance().settings()).clients
+            || !algorithm.operations.iter().any(is_about_data)
+        {
+            continue;
+        }
+        let kept = check_declared(&run, DEFAULT_STEP_BUDGET).into_iter().filter(|it| it.grade == Grade::Kept);
+        unsupported.extend(kept.map(|result| format!("{}.{}", algorithm.id, result.id)));
+    }
+    unsupported.retain(|id| !ABOUT_SERVERS.contains(&id.as_str()));
+    assert!(unsupported.is_empty(), "Declare what these invariants need: {unsupported:#?}");
+}
+
+#[test]
+fn a_watched_guarantee_about_reads_needs_a_read() {
+    let grade = |read_share: f64| {
+        let workload = serde_json::json!({"read_share": read_share});
+        let run = documents::run(
+            &serde_json::json!({"duration": "2s", "system": "dynamodb", "workload": workload}),
+        );
+        check_one(&run, "strong_reads", DEFAULT_STEP_BUDGET).expect("declared").grade
+    };
+    assert_eq!(grade(0.0), Grade::Undecided);
+    assert_eq!(grade(0.5), Grade::Kept);
 }

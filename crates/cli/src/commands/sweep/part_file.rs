@@ -24,7 +24,7 @@ use crate::{Failure, input};
 const FORMAT_VERSION: u32 = 1;
 /// The version of the rules that turn a run into metrics and verdicts. Raise it when they give another result for the
 /// same trace, and list the affected metrics in [`REDEFINED_METRICS`].
-pub(crate) const ANALYSIS_VERSION: u32 = 10;
+pub(crate) const ANALYSIS_VERSION: u32 = 11;
 /// The metrics and groups of metrics that each analysis version has redefined, separated by spaces.
 const REDEFINED_METRICS: [(u32, &str); 5] = [
     (

@@ -50,7 +50,7 @@ use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::placement::{Placement, Strategy};
-use netsplit_parts::record::{Algorithm, Cap, Hues, Invariant, SHARDING, Setup, System};
+use netsplit_parts::record::{Algorithm, Cap, Hues, Invariant, Needs, SHARDING, Setup, System};
 use netsplit_parts::{build_on_demand, parameters, roles};
 
 /// Everything that this crate registers.
@@ -85,7 +85,7 @@ pub static CACHE_SERVERS: Algorithm = Algorithm {
     series: view::Measured::SERIES,
     actions: &[ActionKind::on_system("add_node"), ActionKind::on_roles("decommission", &["cache"])],
     promises,
-    invariants: &[Invariant::equivalent_to("fresh", "no_old_value")],
+    invariants: &[Invariant::equivalent_to("fresh", "no_old_value").needs(Needs::ReadAndWrite)],
     caps: |setup| vec![Cap::new("copies", setup.nodes)],
     node_params: &[
         NodeParams::only("cache", "service"),

@@ -75,7 +75,8 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, System, Uses,
+    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, Needs, REPLICATION, SHARDING, Setup, Start, System,
+    Uses,
 };
 
 /// Everything that this crate registers.
@@ -140,8 +141,8 @@ pub static CASSANDRA: Algorithm = Algorithm {
     },
     promises: params::promises,
     invariants: &[
-        Invariant::equivalent_to("overlap", "reads_meet_writes"),
-        Invariant::equivalent_to("no_way_back", "reads_go_on"),
+        Invariant::equivalent_to("overlap", "reads_meet_writes").needs(Needs::Read),
+        Invariant::equivalent_to("no_way_back", "reads_go_on").needs(Needs::Read),
         Invariant::implied_by("linearizable", "transactions_rise"),
     ],
     warnings,

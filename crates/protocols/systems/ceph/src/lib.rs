@@ -76,7 +76,9 @@ use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::names;
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
-use netsplit_parts::record::{Algorithm, Cap, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup, System};
+use netsplit_parts::record::{
+    Algorithm, Cap, Hues, Invariant, Leader, Needs, REPLICATION, SHARDING, Setup, System,
+};
 use netsplit_parts::roles;
 
 /// Everything that this crate registers.
@@ -126,7 +128,7 @@ static CEPH: Algorithm = Algorithm {
     ],
     promises: params::promises,
     invariants: &[
-        Invariant::equivalent_to("all_copies", "all_copies"),
+        Invariant::equivalent_to("all_copies", "all_copies").needs(Needs::Write),
         Invariant::implied_by("durable", "whole_log"),
     ],
     warnings,

@@ -34,7 +34,7 @@ use netsplit_parts::build_on_demand;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, Pattern, System, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, Needs, Pattern, System, Uses};
 use netsplit_sim::declare::{ActionKind, Layout, NodeRole};
 
 pub use build::{BuiltMember, build};
@@ -94,10 +94,10 @@ pub static DESIGN: Algorithm = Algorithm {
     uses: |_| Uses::DATA,
     promises: |_| promises::ALL.to_vec(),
     invariants: &[
-        Invariant::equivalent_to(CHARGED_ONCE, CHARGED_ONCE),
-        Invariant::equivalent_to(PAID_SHIPPED, PAID_SHIPPED),
-        Invariant::equivalent_to(FRESH_CACHE, FRESH_CACHE),
-        Invariant::equivalent_to(EXACTLY_ONCE, EXACTLY_ONCE),
+        Invariant::equivalent_to(CHARGED_ONCE, CHARGED_ONCE).needs(Needs::Request),
+        Invariant::equivalent_to(PAID_SHIPPED, PAID_SHIPPED).needs(Needs::Request),
+        Invariant::equivalent_to(FRESH_CACHE, FRESH_CACHE).needs(Needs::Request),
+        Invariant::equivalent_to(EXACTLY_ONCE, EXACTLY_ONCE).needs(Needs::Request),
     ],
     build: build_on_demand!(|setup| build(&Design::default(), setup, Vec::new())),
     ..Algorithm::DEFAULTS

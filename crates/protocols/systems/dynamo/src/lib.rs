@@ -61,7 +61,8 @@ use netsplit_parts::host::{Hosted, library_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, Cap, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, System, Uses,
+    Algorithm, Cap, EVENTUAL_CONSISTENCY, Hues, Invariant, Needs, REPLICATION, SHARDING, Setup, Start,
+    System, Uses,
 };
 
 /// Everything that this crate registers.
@@ -111,9 +112,9 @@ static DYNAMO: Algorithm = Algorithm {
     },
     promises: params::promises,
     invariants: &[
-        Invariant::equivalent_to("items", "items_stay"),
-        Invariant::equivalent_to("overlap", "gets_meet_puts"),
-        Invariant::equivalent_to("durable", "acknowledged_there"),
+        Invariant::equivalent_to("items", "items_stay").needs(Needs::Write),
+        Invariant::equivalent_to("overlap", "gets_meet_puts").needs(Needs::ReadAndWrite),
+        Invariant::equivalent_to("durable", "acknowledged_there").needs(Needs::Write),
     ],
     caps: |setup| {
         let copies = Config::of(&setup.settings).copies.min(setup.nodes);

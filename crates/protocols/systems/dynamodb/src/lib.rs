@@ -72,7 +72,8 @@ use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, System, Uses,
+    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, Needs, REPLICATION, SHARDING, Setup, Start, System,
+    Uses,
 };
 use netsplit_sim::declare::Value;
 use netsplit_sim::history::Function;
@@ -130,11 +131,11 @@ pub static DYNAMODB: Algorithm = Algorithm {
     lanes: &[("leaders", "")],
     promises: params::promises,
     invariants: &[
-        Invariant::equivalent_to("strong_reads", "strong_reads_fresh"),
+        Invariant::equivalent_to("strong_reads", "strong_reads_fresh").needs(Needs::Read),
         Invariant::implied_by("strong_reads", "one_leader_serves"),
         Invariant::implied_by("durable", "acknowledged_by_quorum"),
         Invariant::implied_by("durable", "paxos_agreement"),
-        Invariant::equivalent_to("concurrent_kept", "no_write_dropped"),
+        Invariant::equivalent_to("concurrent_kept", "no_write_dropped").needs(Needs::Write),
     ],
     warnings: params::warnings,
     node_params: &[

@@ -47,7 +47,7 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, EVENTUAL_CONSISTENCY, Invariant, Plot, REPLICATION, Setup, Start, System, Uses,
+    Algorithm, EVENTUAL_CONSISTENCY, Invariant, Needs, Plot, REPLICATION, Setup, Start, System, Uses,
 };
 use netsplit_parts::{build_on_demand, choices, parameters};
 
@@ -92,7 +92,7 @@ pub static EPIDEMICS: Algorithm = Algorithm {
         ],
     },
     promises,
-    invariants: &[Invariant::equivalent_to("deletes", "deleted_stays")],
+    invariants: &[Invariant::equivalent_to("deletes", "deleted_stays").needs(Needs::Delete)],
     node_params: &[NodeParams::all_but("server", "distance")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS

@@ -43,7 +43,9 @@ use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::raft::Members;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start, System};
+use netsplit_parts::record::{
+    Algorithm, Invariant, LEADER_ELECTION, Needs, REPLICATION, Setup, Start, System,
+};
 
 use keepalive::Keepalive;
 
@@ -92,7 +94,7 @@ pub static ETCD: Algorithm = Algorithm {
     promises: promises::promises,
     invariants: &[
         Invariant::implied_by("linearizable", "fresh_reads"),
-        Invariant::equivalent_to("watch_gapless", "watch_gapless"),
+        Invariant::equivalent_to("watch_gapless", "watch_gapless").needs(Needs::Write),
     ],
     warnings: promises::warnings,
     node_params: &[NodeParams::all_but("server", "watchers contenders ttl hold keepalive keepalive_timeout")],

@@ -67,7 +67,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
-use netsplit_parts::record::{Algorithm, Cap, Invariant, Leader, Setup, Start, System};
+use netsplit_parts::record::{Algorithm, Cap, Invariant, Leader, Needs, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
 /// Everything that this crate registers.
@@ -126,7 +126,7 @@ pub static HDFS: Algorithm = Algorithm {
     start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(2 * SECOND))] },
     promises,
     invariants: &[
-        Invariant::equivalent_to("pipeline", "pipeline_full"),
+        Invariant::equivalent_to("pipeline", "pipeline_full").needs(Needs::Write),
         Invariant::implied_by("durable", "last_replica"),
     ],
     caps: |setup| vec![Cap::new("replication", setup.nodes)],

@@ -105,7 +105,9 @@ use netsplit_parts::names;
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Leader, SHARDING, Setup, Start, System};
+use netsplit_parts::record::{
+    Algorithm, Invariant, LEADER_ELECTION, Leader, Needs, SHARDING, Setup, Start, System,
+};
 use netsplit_parts::roles;
 
 use connector::Direction;
@@ -153,15 +155,15 @@ pub static KAFKA: Algorithm = Algorithm {
     lanes: &[("partitions", ""), ("group", "")],
     promises: params::promises,
     invariants: &[
-        Invariant::equivalent_to("in_sync", "in_sync"),
-        Invariant::equivalent_to("reads_stay", "reads_stay"),
-        Invariant::equivalent_to("offsets_rise", "offsets_rise"),
+        Invariant::equivalent_to("in_sync", "in_sync").needs(Needs::Write),
+        Invariant::equivalent_to("reads_stay", "reads_stay").needs(Needs::Read),
+        Invariant::equivalent_to("offsets_rise", "offsets_rise").needs(Needs::Read),
         // Group metadata and offsets share a topic (`GroupMetadataManager.scala`), so the two can be lost together.
         Invariant::implied_by("offsets_rise", "one_reader"),
-        Invariant::equivalent_to("once", "once"),
-        Invariant::equivalent_to("exactly_once", "exactly_once"),
-        Invariant::equivalent_to("read_committed", "read_committed"),
-        Invariant::equivalent_to("all_at_once", "all_at_once"),
+        Invariant::equivalent_to("once", "once").needs(Needs::Write),
+        Invariant::equivalent_to("exactly_once", "exactly_once").needs(Needs::Write),
+        Invariant::equivalent_to("read_committed", "read_committed").needs(Needs::Write),
+        Invariant::equivalent_to("all_at_once", "all_at_once").needs(Needs::Write),
     ],
     warnings: params::warnings,
     caps: params::caps,

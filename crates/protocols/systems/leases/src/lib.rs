@@ -49,7 +49,7 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::paxos;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Start, System, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Needs, Setup, Start, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use store::Store;
 use worker::Worker;
@@ -103,7 +103,7 @@ pub static LEASES: Algorithm = Algorithm {
     promises,
     invariants: &[
         Invariant::equivalent_to("one_holder", "one_holder"),
-        Invariant::equivalent_to("fenced", "lease_fenced"),
+        Invariant::equivalent_to("fenced", "lease_fenced").needs(Needs::Write),
     ],
     warnings,
     node_params: &[

@@ -72,7 +72,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, System};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Needs, Setup, System};
 
 use params::Preferred;
 
@@ -117,7 +117,7 @@ pub static MONGODB: Algorithm = Algorithm {
     lanes: &[("primaries", "")],
     actions: &[ActionKind::on_system("step_down"), ActionKind::on_server("step_up"), RESYNC, INITIATE],
     promises: params::promises,
-    invariants: &[Invariant::equivalent_to("reads_stay", "reads_stay")],
+    invariants: &[Invariant::equivalent_to("reads_stay", "reads_stay").needs(Needs::Read)],
     warnings: |setup| operator::warnings(&replica_set(setup), &Config::of(&setup.settings)),
     node_params: &[NodeParams::all("server")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),

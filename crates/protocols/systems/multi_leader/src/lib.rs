@@ -49,7 +49,8 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, EVENTUAL_CONSISTENCY, Invariant, Leader, Preset, PresetValue, Setup, Start, System, Uses,
+    Algorithm, EVENTUAL_CONSISTENCY, Invariant, Leader, Needs, Preset, PresetValue, Setup, Start, System,
+    Uses,
 };
 use netsplit_parts::{build_on_demand, choices, parameters};
 
@@ -93,7 +94,7 @@ pub static MULTI_LEADER: Algorithm = Algorithm {
         ],
     },
     promises,
-    invariants: &[Invariant::equivalent_to("concurrent_kept", "no_write_dropped")],
+    invariants: &[Invariant::equivalent_to("concurrent_kept", "no_write_dropped").needs(Needs::Write)],
     node_params: &[NodeParams::all("server")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS

@@ -39,7 +39,9 @@ use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::parameters;
 use netsplit_parts::paxos;
 use netsplit_parts::paxos::{Paxos, PlantedBug, Replica};
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start, System};
+use netsplit_parts::record::{
+    Algorithm, Invariant, LEADER_ELECTION, Needs, REPLICATION, Setup, Start, System,
+};
 
 /// Everything that this crate registers.
 pub const SYSTEM: System = System {
@@ -73,7 +75,7 @@ pub static MULTI_PAXOS: Algorithm = Algorithm {
     // Clients wait for the first election.
     start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(SECOND))] },
     promises,
-    invariants: &[Invariant::equivalent_to("primary_order", "primary_order")],
+    invariants: &[Invariant::equivalent_to("primary_order", "primary_order").needs(Needs::Request)],
     warnings: |setup| {
         let config = Config::of(&setup.settings);
         timing_warnings(config.heartbeat, config.election_min, config.election_max)

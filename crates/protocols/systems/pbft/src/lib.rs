@@ -30,7 +30,7 @@ use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::record::{
-    Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, REPLICATION, Setup, System,
+    Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, Needs, REPLICATION, Setup, System,
 };
 use netsplit_sim::network::Transport;
 use netsplit_sim::{Cluster, NodeId, Simulation};
@@ -81,7 +81,7 @@ pub static PBFT: Algorithm = Algorithm {
     lanes: &[("leaders", "")],
     promises: params::promises,
     invariants: &[
-        Invariant::equivalent_to("execution_order", "execution_order"),
+        Invariant::equivalent_to("execution_order", "execution_order").needs(Needs::Request),
         Invariant::implied_by("execution_order", "unique_prepare"),
     ],
     warnings: params::warnings,

@@ -70,7 +70,7 @@ use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::raft::{self, Members};
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, System, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Needs, Setup, System, Uses};
 use netsplit_parts::roles;
 
 /// Everything that this crate registers.
@@ -127,10 +127,10 @@ pub static RABBITMQ: Algorithm = Algorithm {
     promises: params::promises,
     warnings: params::warnings,
     invariants: &[
-        Invariant::equivalent_to("handled", "handled"),
-        Invariant::equivalent_to("handled", "letters_kept"),
-        Invariant::equivalent_to("delivered_once", "delivered_once"),
-        Invariant::equivalent_to("in_order", "in_order"),
+        Invariant::equivalent_to("handled", "handled").needs(Needs::Write),
+        Invariant::equivalent_to("handled", "letters_kept").needs(Needs::Write),
+        Invariant::equivalent_to("delivered_once", "delivered_once").needs(Needs::Read),
+        Invariant::equivalent_to("in_order", "in_order").needs(Needs::Read),
     ],
     // All messages go through one queue.
     uses: |_| Uses { keys: false, ..Uses::DATA },

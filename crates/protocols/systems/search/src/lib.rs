@@ -54,7 +54,7 @@ use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, Cap, Hues, Invariant, LOAD_BALANCING, SHARDING, Setup, Start, System, Uses,
+    Algorithm, Cap, Hues, Invariant, LOAD_BALANCING, Needs, SHARDING, Setup, Start, System, Uses,
 };
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
@@ -94,8 +94,8 @@ static SEARCH: Algorithm = Algorithm {
     lanes: &[("probation", "")],
     promises,
     invariants: &[
-        Invariant::equivalent_to("exact", "best_hits"),
-        Invariant::equivalent_to("complete", "all_hits"),
+        Invariant::equivalent_to("exact", "best_hits").needs(Needs::Read),
+        Invariant::equivalent_to("complete", "all_hits").needs(Needs::Read),
     ],
     caps: |setup| vec![Cap::last_shard("replicas", setup)],
     node_params: &[NodeParams::only("leaf", "service workers")],

@@ -52,7 +52,7 @@ use netsplit_parts::declare::{concat_kinds, count, duration, message_kind, switc
 use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{Algorithm, Cap, Invariant, Setup, System};
+use netsplit_parts::record::{Algorithm, Cap, Invariant, Needs, Setup, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// Everything that this crate registers.
@@ -93,10 +93,10 @@ pub static SINGLE_LEADER: Algorithm = Algorithm {
     actions: &[ActionKind::on_server("promote"), ActionKind::on_server("demote")],
     promises,
     invariants: &[
-        Invariant::equivalent_to("acknowledged_is_copied", "acknowledged_is_copied"),
+        Invariant::equivalent_to("acknowledged_is_copied", "acknowledged_is_copied").needs(Needs::Write),
         // With settings that do not make writes durable, it is not promised either.
         Invariant::implied_by("durable", "acknowledged_is_copied"),
-        Invariant::equivalent_to("read_lasts", "read_is_kept"),
+        Invariant::equivalent_to("read_lasts", "read_is_kept").needs(Needs::Read),
     ],
     // One node needs no confirmation, but the setting cannot be 0.
     caps: |setup| vec![Cap::new("confirmations", (setup.nodes - 1).max(1))],

@@ -48,7 +48,7 @@ use netsplit_parts::host::{Hosted, library_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup, System, TRANSACTIONS, Uses,
+    Algorithm, Hues, Invariant, Leader, Needs, REPLICATION, SHARDING, Setup, System, TRANSACTIONS, Uses,
 };
 use netsplit_parts::truetime::TrueTime;
 use netsplit_parts::{build_on_demand, choices, parameters};
@@ -96,8 +96,8 @@ pub static SPANNER: Algorithm = Algorithm {
         Invariant::implied_by("strict_serializable", "timestamps_rise"),
         Invariant::implied_by("strict_serializable", "snapshot_final"),
         Invariant::implied_by("durable", "same_outcome"),
-        Invariant::equivalent_to("durable", "paxos_agreement"),
-        Invariant::equivalent_to("durable", "log_survives"),
+        Invariant::equivalent_to("durable", "paxos_agreement").needs(Needs::Write),
+        Invariant::equivalent_to("durable", "log_survives").needs(Needs::Write),
     ],
     node_params: &[NodeParams::all_but("server", "staleness")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),

@@ -42,7 +42,9 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::{NodeParams, Nodes};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, Leader, REPLICATION, Setup, Start, System, TRANSACTIONS};
+use netsplit_parts::record::{
+    Algorithm, Invariant, Leader, Needs, REPLICATION, Setup, Start, System, TRANSACTIONS,
+};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// Everything that this crate registers.
@@ -71,7 +73,7 @@ pub static TWO_PHASE_COMMIT: Algorithm = Algorithm {
     promises: |_| PROMISES.to_vec(),
     invariants: &[
         Invariant::implied_by("linearizable", "one_outcome"),
-        Invariant::equivalent_to("durable", "commit_kept"),
+        Invariant::equivalent_to("durable", "commit_kept").needs(Needs::Write),
     ],
     // With one transaction at a time, the map and the board show the same one.
     start: Start { rate: 0.0, params: &[("/workload/clients", Value::Int(1))] },

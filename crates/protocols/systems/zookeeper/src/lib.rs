@@ -54,7 +54,9 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start, System};
+use netsplit_parts::record::{
+    Algorithm, Invariant, LEADER_ELECTION, Needs, REPLICATION, Setup, Start, System,
+};
 
 /// Everything that this crate registers.
 pub const SYSTEM: System = System {
@@ -96,7 +98,7 @@ pub static ZOOKEEPER: Algorithm = Algorithm {
     // Clients wait for the first election.
     start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(SECOND))] },
     promises: params::promises,
-    invariants: &[Invariant::equivalent_to("sequential", "session_order")],
+    invariants: &[Invariant::equivalent_to("sequential", "session_order").needs(Needs::Request)],
     node_params: &[NodeParams::all_but("server", "contenders recipe hold")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS

@@ -66,7 +66,7 @@ use netsplit_parts::keyhash::{Bson, mongodb_hashed};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Cap, Hues, Invariant, Leader, SHARDING, Setup, Start};
+use netsplit_parts::record::{Algorithm, Cap, Hues, Invariant, Leader, Needs, SHARDING, Setup, Start};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
 pub static SHARDED: Algorithm = Algorithm {
@@ -107,7 +107,7 @@ pub static SHARDED: Algorithm = Algorithm {
         Invariant::implied_by("linearizable", "one_owner"),
         Invariant::implied_by("durable", "moved_whole"),
         // A write that a migration leaves behind is still in the donor's oplog, so only the invariant notices the loss.
-        Invariant::equivalent_to("durable", "moved_whole"),
+        Invariant::equivalent_to("durable", "moved_whole").needs(Needs::Write),
     ],
     warnings,
     caps: |setup| vec![Cap::last_shard("members", setup)],
