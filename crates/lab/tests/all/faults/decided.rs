@@ -14,7 +14,12 @@ use serde_json::{Value, json};
 fn a_healthy_run_decides_every_guarantee() {
     let all = registry::PATTERNS.iter().flat_map(registry::algorithms_of).map(|algorithm| algorithm.id);
     for_each_in_parallel(sample(all).chain(["chain", "consistent_hashing", "hdfs", "zookeeper"]), |id| {
-        let mut results = run(&json!({"duration": "5s", "system": id})).checks().results(DEFAULT_STEP_BUDGET);
+        let mut document = json!({"duration": "5s", "system": id});
+        if id == "epidemics" {
+            // One of its guarantees is about deletes, which no workload sends.
+            document["operations"] = json!([{"at": "1s", "client": "c1", "f": "delete", "key": "k0"}]);
+        }
+        let mut results = run(&document).checks().results(DEFAULT_STEP_BUDGET);
         // Replicas differ for as long as clients write.
         results.retain(|result| result.promised && result.grade == Undecided && result.id != "eventual");
         assert!(results.is_empty(), "{id}: {results:#?}");
