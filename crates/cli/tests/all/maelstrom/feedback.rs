@@ -90,13 +90,8 @@ fn the_instructions_name_their_subjects() {
 }
 
 #[test]
-fn the_platform_guides_mention_processes() {
-    for guide in [
-        include_str!("../../../../../docs/platforms/moodle.md"),
-        include_str!("../../../../../docs/platforms/canvas.md"),
-    ] {
-        assert!(guide.contains("`--process`"));
-    }
+fn the_platform_guide_mentions_processes() {
+    assert!(include_str!("../../../../../docs/grading/platforms.md").contains("`--process`"));
 }
 
 /// These need Python. They skip Go where it is not installed.
