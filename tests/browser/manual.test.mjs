@@ -11,7 +11,9 @@ import { slowTest } from './slow.mjs';
 import { CLI, DIST, gallery, ready, startServer, suite } from './support.mjs';
 
 const site = suite();
-const PAGES = readdirSync(join(DIST, 'manual'), { recursive: true }).filter((file) => file.endsWith('index.html')).map(dirname);
+const FOLDERS = readdirSync(join(DIST, 'manual'), { recursive: true }).filter((file) => file.endsWith('index.html')).map(dirname);
+const isRedirect = (path) => readFileSync(join(DIST, 'manual', path, 'index.html'), 'utf8').includes('<h1>This page has moved</h1>');
+const PAGES = FOLDERS.filter((path) => !isRedirect(path));
 
 async function open(path, options = {}) {
   const opened = await site.page({ first: true, ...options });
@@ -35,6 +37,21 @@ test('every page has its own title and a preview, and its links lead to files an
     }
   }
   assert.ok(titles.has('Apache Kafka'));
+});
+
+slowTest('old addresses lead to the new pages and headings, and are not downloaded for offline use', async () => {
+  const { page } = await open('');
+  for (const [oldAddress, newAddress] of [
+    ['presenting/', 'stories/#presentation-mode'],
+    ['presenting/#a-qr-code', 'stories/#a-qr-code'],
+    ['command-line/teaching/#lesson', 'lessons/#testing-a-lesson'],
+    ['teaching/#programming-homework', 'exercises/'],
+  ]) {
+    await page.goto(`${site.server.url}manual/${oldAddress}`, { waitUntil: 'commit' });
+    await page.waitForURL(`${site.server.url}manual/${newAddress}`);
+  }
+  const { sizes } = JSON.parse(readFileSync(join(DIST, 'offline.json'), 'utf8'));
+  assert.deepEqual(FOLDERS.filter((path) => isRedirect(path) && `manual/${path}/index.html` in sizes), []);
 });
 
 slowTest('the site serves the schema that the command prints', () => {

@@ -57,7 +57,7 @@ pub fn build_into(out_dir: &Path, mode: BuildMode, site_url: Option<&str>) -> Re
     let cache = if mode == BuildMode::Fast { Cache::Reuse } else { Cache::Refresh };
     cards::write(&staging, &program.unprocessed, &languages, cache, mode == BuildMode::Release)?;
     scorecards::write(&staging, &program.unprocessed, &languages, cache)?;
-    manual::write(&staging, site_url, &program.unprocessed, &scenarios)?;
+    let redirects = manual::write(&staging, site_url, &program.unprocessed, &scenarios)?;
 
     let index_html = entry_page::build(&staging, site_url, &languages, &language_bytes, excerpts.as_ref())?;
     fs::write(staging.join("index.html"), index_html).map_err(io_error)?;
@@ -65,6 +65,8 @@ pub fn build_into(out_dir: &Path, mode: BuildMode, site_url: Option<&str>) -> Re
     if let Some(site_url) = site_url {
         sitemap::write(&staging, site_url).map_err(io_error)?;
     }
+    // These come last, so that neither the offline copy nor the sitemap lists them.
+    redirects.iter().try_for_each(|redirect| redirect.write(&staging))?;
     // This file stops GitHub Pages from running the site through Jekyll.
     fs::write(staging.join(".nojekyll"), "").map_err(io_error)?;
 
@@ -125,7 +127,8 @@ pub fn write_assets_for_trunk(out_dir: &Path) -> Result {
     };
     cards::write(out_dir, &program, &languages, Cache::Reuse, false)?;
     scorecards::write(out_dir, &program, &languages, Cache::Reuse)?;
-    manual::write(out_dir, None, &program, &scenarios)
+    let redirects = manual::write(out_dir, None, &program, &scenarios)?;
+    redirects.iter().try_for_each(|redirect| redirect.write(out_dir))
 }
 
 /// Writes the programming exercises, which the page downloads when the editor opens.

@@ -2,6 +2,7 @@
 
 use super::contents::{self, Entry};
 use super::markup::{attributes, sections};
+use super::moved::Moves;
 use super::{Page, read_file};
 use crate::Result;
 use crate::html::{self, escape};
@@ -19,10 +20,11 @@ pub struct Layout<'a> {
     sprite: String,
     site_url: Option<&'a str>,
     contents: &'a [Entry],
+    moves: &'a Moves,
 }
 
 impl<'a> Layout<'a> {
-    pub fn new(site_url: Option<&'a str>, contents: &'a [Entry]) -> Result<Self> {
+    pub fn new(site_url: Option<&'a str>, contents: &'a [Entry], moves: &'a Moves) -> Result<Self> {
         let styles: String = STYLE_SHEETS
             .iter()
             .map(|name| read_file(&format!("static/css/{name}.css")))
@@ -37,6 +39,7 @@ impl<'a> Layout<'a> {
             sprite: read_file("static/icons/sprite.svg")?,
             site_url,
             contents,
+            moves,
         })
     }
 
@@ -73,6 +76,7 @@ impl<'a> Layout<'a> {
             .replace("__TITLE__", &escape(title))
             .replace("__DESCRIPTION__", &escape(description))
             .replace("__PREVIEW__", &preview.head_tags(self.site_url))
+            .replace("__MOVES__", &self.moves.script_for(page).unwrap_or_default())
             .replace("__SIDEBAR__", &contents::sidebar(self.contents, url))
             .replace("__BREADCRUMBS__", &contents::breadcrumbs(self.contents, url))
             .replace("__NEIGHBORS__", &contents::neighbors(self.contents, url))

@@ -13,6 +13,7 @@ mod layout;
 mod links;
 mod markdown;
 mod markup;
+mod moved;
 mod search_index;
 mod system;
 
@@ -28,6 +29,7 @@ use crate::page::copy_dir;
 use crate::preview::DEFAULT_IMAGE;
 use crate::workspace::{files_in, root};
 use catalog::{Catalog, text};
+use moved::{Moves, Redirect};
 
 /// The files through which the app searches the manual and lists the course plan.
 pub const SEARCH_INDEX_FILE: &str = "manual-index.json";
@@ -52,6 +54,11 @@ struct Page {
 }
 
 impl Page {
+    /// Returns its address relative to the site's root, such as `manual/links/`.
+    fn path(&self) -> &str {
+        self.url.trim_start_matches('/')
+    }
+
     /// Returns whether this is a pattern's guide, which is laid out as an article.
     fn is_guide(&self) -> bool {
         self.url.starts_with(GUIDES_URL)
@@ -65,12 +72,16 @@ impl Page {
 
 /// Writes the manual, the app's two files and the JSON Schema into `site`, which must already have the English texts, the
 /// interpreter, the scenarios' pages and their thumbnails. The folder `program` has the page's unprocessed WebAssembly.
-pub fn write(site: &Path, site_url: Option<&str>, program: &Path, scenarios: &[Scenario]) -> Result {
+///
+/// Returns the pages for old addresses, which the caller writes once it has listed the site's files.
+pub fn write(
+    site: &Path,
+    site_url: Option<&str>,
+    program: &Path,
+    scenarios: &[Scenario],
+) -> Result<Vec<Redirect>> {
     let catalog = Catalog::load(site, program, scenarios)?;
-    let docs = files_in(&root().join("docs")).map_err(|error| format!("docs: {error}"))?;
-    let docs = docs.iter().filter(|file| file.ends_with(".md"));
-    let mut pages: Vec<Page> =
-        docs.map(|file| markdown::load(&format!("docs/{file}"))).collect::<Result<_>>()?;
+    let mut pages = written_pages()?;
     let topics = course_plan::topics(&pages);
     for guide in pages.iter_mut().filter(|page| page.is_guide()) {
         let mut algorithms = catalog.systems.iter().flat_map(|system| &system.algorithms);
@@ -84,23 +95,33 @@ pub fn write(site: &Path, site_url: Option<&str>, program: &Path, scenarios: &[S
     }
     let contents = contents::load(&catalog, &pages)?;
     links::check(&pages, &catalog.glossary)?;
+    let moves = Moves::load(&pages)?;
 
     write_file(site, SEARCH_INDEX_FILE, &search_index::build(&pages).to_string())?;
     write_file(site, COURSE_PLAN_FILE, &course_plan::to_json(&topics, &catalog).to_string())?;
 
-    let layout = layout::Layout::new(site_url, &contents)?;
+    let layout = layout::Layout::new(site_url, &contents, &moves)?;
     let engine = |requests: &[Value]| ask_engine(site, program, requests);
     for page in &mut pages {
         page.body = figures::insert(&page.body, &page.figures, &engine)
             .map_err(|error| format!("{}: {error}", page.url))?;
         let image = page.image.as_deref().filter(|image| site.join(image).is_file()).unwrap_or(DEFAULT_IMAGE);
-        write_file(site, &format!("{}index.html", &page.url[1..]), &layout.render(page, image)?)?;
+        write_file(site, &format!("{}index.html", page.path()), &layout.render(page, image)?)?;
     }
     write_file(site, "manual/manual.css", &layout.styles)?;
     write_file(site, "manual/manual.js", &layout.script)?;
+    write_file(site, moved::SCRIPT, &read_file("web/moved.js")?)?;
     copy_dir(&root().join("docs/images"), &site.join("manual/images"))
         .map_err(|error| format!("docs/images: {error}"))?;
-    write_file(site, "scenario.schema.json", &catalog.schema.to_string())
+    write_file(site, "scenario.schema.json", &catalog.schema.to_string())?;
+    moves.redirects(&pages)
+}
+
+/// Loads the Markdown files in `docs/`.
+fn written_pages() -> Result<Vec<Page>> {
+    let files = files_in(&root().join("docs")).map_err(|error| format!("docs: {error}"))?;
+    let markdown_files = files.iter().filter(|file| file.ends_with(".md"));
+    markdown_files.map(|file| markdown::load(&format!("docs/{file}"))).collect()
 }
 
 fn ask_engine(site: &Path, program: &Path, requests: &[Value]) -> Result<Vec<Value>> {
