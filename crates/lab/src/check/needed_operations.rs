@@ -23,6 +23,9 @@ pub(super) fn require(experiment: &Experiment, needs: Needs, evidence: Evidence)
 fn reason_to_doubt(experiment: &Experiment, needs: Needs) -> Option<&'static str> {
     match needs {
         Needs::Nothing => None,
+        Needs::Attempt => {
+            experiment.instance().history().prefix(experiment.events()).is_empty().then_some("no-requests")
+        }
         // Requests that carry no data are counted, but are not in the history.
         Needs::Request => (experiment.tally().ok == 0).then_some("no-requests"),
         Needs::Read => (!has_succeeded(experiment, is_read)).then_some("no-reads"),

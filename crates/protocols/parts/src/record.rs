@@ -322,11 +322,14 @@ pub struct Invariant {
     pub needs: Needs,
 }
 
-/// The client operations that must have succeeded before a check without violations is evidence of anything.
+/// The client operations that a run must have before a check without violations is evidence of anything. Only
+/// those that have succeeded count, except for [`Self::Attempt`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Needs {
     /// None, because the check is about what the servers do on their own, such as electing a leader.
     Nothing,
+    /// Any operation, even one that fails, such as the delivery of a message that was queued from the start.
+    Attempt,
     /// A request of any kind.
     Request,
     Read,

@@ -202,6 +202,7 @@ breach-kafka-read = { $node } ist Leader von { $partition }, aber ihm fehlen Rec
 breach-kafka-back = der committete Offset der Gruppe für { $partition } ist von { $from } auf { $to } gesunken
 breach-kafka-owners = { $node } und { $other } lesen in Generation { $generation } dieselbe Partition
 breach-kafka-once = der Record bei Offset { $offset } von { $partition } ist ein Duplikat oder steht in falscher Reihenfolge
+kafka-no-records = Kein Record wurde committet, daher gibt es nichts zu prüfen.
 breach-kafka-two-results = der Record bei Offset { $offset } von { $partition } hat zwei committete Ergebnisse
 breach-kafka-no-result = der Record bei Offset { $offset } von { $partition } hat kein committetes Ergebnis, spätere Records aber schon
 breach-kafka-uncommitted = { $node } hat bei Offset { $offset } ein Ergebnis von { $writer } gelesen, dessen Transaktion nicht committet ist

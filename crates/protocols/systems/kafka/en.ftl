@@ -202,6 +202,7 @@ breach-kafka-read = { $node } leads { $partition } but lacks records before offs
 breach-kafka-back = the group's committed offset for { $partition } moved back from { $from } to { $to }
 breach-kafka-owners = { $node } and { $other } read the same partition in generation { $generation }
 breach-kafka-once = the record at offset { $offset } of { $partition } is a duplicate or out of order
+kafka-no-records = No record has been committed, so there is nothing to check.
 breach-kafka-two-results = the record at offset { $offset } of { $partition } has two committed results
 breach-kafka-no-result = the record at offset { $offset } of { $partition } has no committed result, although later records do
 breach-kafka-uncommitted = { $node } read a result from { $writer } at offset { $offset } whose transaction has not committed

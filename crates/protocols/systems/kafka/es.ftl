@@ -202,6 +202,7 @@ breach-kafka-read = { $node } lidera { $partition }, pero le faltan registros an
 breach-kafka-back = el offset confirmado del grupo para { $partition } ha retrocedido de { $from } a { $to }
 breach-kafka-owners = { $node } y { $other } leen la misma partición en la generación { $generation }
 breach-kafka-once = el registro del offset { $offset } de { $partition } está duplicado o desordenado
+kafka-no-records = No se ha confirmado ningún registro, así que no hay nada que comprobar.
 breach-kafka-two-results = el registro del offset { $offset } de { $partition } tiene dos resultados confirmados
 breach-kafka-no-result = el registro del offset { $offset } de { $partition } no tiene resultado confirmado, aunque otros posteriores sí
 breach-kafka-uncommitted = { $node } ha leído en el offset { $offset } un resultado de { $writer } cuya transacción no está confirmada

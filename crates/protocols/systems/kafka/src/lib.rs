@@ -155,12 +155,12 @@ pub static KAFKA: Algorithm = Algorithm {
     lanes: &[("partitions", ""), ("group", "")],
     promises: params::promises,
     invariants: &[
-        Invariant::equivalent_to("in_sync", "in_sync").needs(Needs::Write),
+        Invariant::equivalent_to("in_sync", "in_sync"),
         Invariant::equivalent_to("reads_stay", "reads_stay").needs(Needs::Read),
         Invariant::equivalent_to("offsets_rise", "offsets_rise").needs(Needs::Read),
         // Group metadata and offsets share a topic (`GroupMetadataManager.scala`), so the two can be lost together.
         Invariant::implied_by("offsets_rise", "one_reader"),
-        Invariant::equivalent_to("once", "once").needs(Needs::Write),
+        Invariant::equivalent_to("once", "once"),
         Invariant::equivalent_to("exactly_once", "exactly_once").needs(Needs::Write),
         Invariant::equivalent_to("read_committed", "read_committed").needs(Needs::Write),
         Invariant::equivalent_to("all_at_once", "all_at_once").needs(Needs::Write),

@@ -331,6 +331,12 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
         self.pending.pop_front()
     }
 
+    /// The logs say whether there are records, because the clients' history lacks those of a stream processor.
+    fn skipped_check(&self, invariant: &str) -> Option<Text> {
+        let is_about_records = matches!(invariant, "in_sync" | "once");
+        (is_about_records && self.checked_until.is_empty()).then(|| Text::new("kafka-no-records"))
+    }
+
     fn next_violation(&mut self) -> Option<Violation> {
         self.pending.pop_front()
     }

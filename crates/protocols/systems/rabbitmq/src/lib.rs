@@ -127,8 +127,8 @@ pub static RABBITMQ: Algorithm = Algorithm {
     promises: params::promises,
     warnings: params::warnings,
     invariants: &[
-        Invariant::equivalent_to("handled", "handled").needs(Needs::Write),
-        Invariant::equivalent_to("handled", "letters_kept").needs(Needs::Write),
+        Invariant::equivalent_to("handled", "handled").needs(Needs::Attempt),
+        Invariant::equivalent_to("handled", "letters_kept").needs(Needs::Attempt),
         Invariant::equivalent_to("delivered_once", "delivered_once").needs(Needs::Read),
         Invariant::equivalent_to("in_order", "in_order").needs(Needs::Read),
     ],

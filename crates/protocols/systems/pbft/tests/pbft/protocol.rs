@@ -32,11 +32,10 @@ fn f_twins_cannot_form_two_quorums_in_a_cluster_of_any_size() {
         let mut faults: Vec<Value> = names(1..=f).into_iter().map(twin).collect();
         let side = [names(1..=f + (n - f) / 2), vec!["c1".to_owned()]].concat();
         faults.push(json!({"at": "0s", "kind": "partition", "groups": [side]}));
-        assert_eq!(
-            verdict(&run(n, 1, &json!(faults)), "execution_order").verdict,
-            Grade::Kept,
-            "{n} replicas"
-        );
+        let run = run(n, 1, &json!(faults));
+        // If neither side has a quorum, no request is executed at all.
+        let expected = if run.tally().ok > 0 { Grade::Kept } else { Grade::Undecided };
+        assert_eq!(verdict(&run, "execution_order").verdict, expected, "{n} replicas");
     }
 }
 

@@ -46,7 +46,7 @@ fn lagging_followers_wait_for_an_operator() {
         assert!(text.starts_with("No follower is promoted, because"), "{params}: {text}");
 
         let remedy = run.checks().remedy().expect("a remedy");
-        assert!(remedy.sentence.contains("lag too far"), "{}", remedy.sentence);
+        assert!(remedy.sentence.contains("No follower is close enough"), "{}", remedy.sentence);
         run.edit().inject_action(remedy.to_action()).expect("accepted");
         documents::advance(&mut run, u64::MAX);
         assert!(serves_again(&run) && lost_writes(&run) > 50, "{params}");
