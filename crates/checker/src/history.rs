@@ -93,13 +93,37 @@ impl Cause {
 /// The result of an operation, as its client saw it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// The operation succeeded. A read carries its value (`None` if the key is absent). A CAS carries 1 if it
-    /// swapped and 0 if the comparison failed.
+    /// The operation succeeded. A read carries its value (`None` if the key is absent). A CAS carries an encoded
+    /// [`CasResult`].
     Ok(Option<u64>),
     /// The operation definitely had no effect.
     Fail(Cause),
     /// The operation may have taken effect, or may still do so.
     Unknown(Cause),
+}
+
+/// The result of a compare-and-set that got a response.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CasResult {
+    /// The register held the expected value, and now holds the new one.
+    Swapped,
+    /// The register held another value, and is unchanged.
+    Mismatch,
+}
+
+impl CasResult {
+    /// Encodes it as the value of [`Outcome::Ok`].
+    pub const fn encode(self) -> Option<u64> {
+        match self {
+            Self::Swapped => Some(1),
+            Self::Mismatch => Some(0),
+        }
+    }
+
+    /// Decodes the value of [`Outcome::Ok`]. A compare-and-set that succeeded without a value has swapped.
+    pub const fn decode(value: Option<u64>) -> Self {
+        if matches!(value, Some(0)) { Self::Mismatch } else { Self::Swapped }
+    }
 }
 
 /// The start or the end of an operation.

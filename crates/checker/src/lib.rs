@@ -71,5 +71,5 @@ pub mod transactions;
 pub mod versions;
 pub mod witness;
 
-pub use history::{Call, Cause, Event, History, ObjectCall, Outcome, Record};
+pub use history::{Call, CasResult, Cause, Event, History, ObjectCall, Outcome, Record};
 pub use table::IntTable;

@@ -3,6 +3,7 @@
 //! Each delete becomes a write of a value of its own, so that it is a version like any other. A read cannot
 //! tell those versions from each other or from the initial value, so it has several possible *sources*.
 
+use crate::CasResult;
 use crate::history::{Call, Event, Outcome, Record};
 use crate::table::{IntMap, IntTable};
 use crate::versions::Order;
@@ -144,7 +145,7 @@ impl Operations {
                 }
                 (Call::Write { key, value }, _) => (*key, Effect::Write(*value)),
                 // A CAS returns 0 if its comparison failed.
-                (Call::Cas { key, old, .. }, Some(Some(0))) => (*key, Effect::Differs(*old)),
+                (Call::Cas { key, old, .. }, Some(result)) if CasResult::decode(result) == CasResult::Mismatch => (*key, Effect::Differs(*old)),
                 (Call::Cas { key, old, new }, _) => (*key, Effect::Cas { old: *old, new: *new }),
                 (Call::Read { .. }, None) | (Call::Work | Call::Other(_), _) => continue,
             };

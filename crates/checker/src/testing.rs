@@ -1,5 +1,6 @@
 //! Helpers for this crate's unit tests.
 
+use crate::CasResult;
 use crate::history::{Call, History, Outcome};
 use crate::operations::{Effect, Operation};
 
@@ -37,7 +38,7 @@ pub(crate) fn delete(process: u64, key: u64) -> TestOp {
 }
 
 pub(crate) fn failed_cas(process: u64, key: u64, old: impl Into<Option<u64>>) -> TestOp {
-    (process, Call::Cas { key, old: old.into(), new: 999 }, Outcome::Ok(Some(0)))
+    (process, Call::Cas { key, old: old.into(), new: 999 }, Outcome::Ok(CasResult::Mismatch.encode()))
 }
 
 /// A few operations, including deletes and failed comparisons, that often see outdated versions.
@@ -89,5 +90,5 @@ pub(crate) fn read(process: u64, key: u64, value: impl Into<Option<u64>>) -> Tes
 }
 
 pub(crate) fn cas(process: u64, key: u64, old: impl Into<Option<u64>>, new: u64) -> TestOp {
-    (process, Call::Cas { key, old: old.into(), new }, Outcome::Ok(Some(1)))
+    (process, Call::Cas { key, old: old.into(), new }, Outcome::Ok(CasResult::Swapped.encode()))
 }

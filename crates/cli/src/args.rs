@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use clap::Args;
+use netsplit_lab::Nanos;
 use netsplit_lab::batch::sweep::with_settings;
 use netsplit_lab::scenario::{Duration, Problems, Scenario, Seed};
 use serde_json::{Map, Value};
@@ -41,8 +42,8 @@ pub(crate) struct RunOptions {
 }
 
 impl RunOptions {
-    /// The time at which to stop (ns), which may be after the end of the run.
-    pub(crate) fn stop_time(&self) -> u64 {
+    /// The time at which to stop, which may be after the end of the run.
+    pub(crate) fn stop_time(&self) -> Nanos {
         self.until.map_or(u64::MAX, Duration::nanos)
     }
 }

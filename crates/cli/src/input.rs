@@ -5,6 +5,7 @@ use std::io::{self, Read};
 use std::path::Path;
 
 use netsplit_history::encoding;
+use netsplit_lab::run::script::ScriptScenario;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::catalog::{files, import};
 use netsplit_lab::gallery;
@@ -41,7 +42,7 @@ pub(crate) fn load_scenario(source: &str) -> Result<LoadedScenario, Failure> {
         if text.starts_with(recording::SIGNATURE) {
             Recording::parse(&text).map_err(|problems| Failure::invalid_scenario(source, &problems))?.load()
         } else if Path::new(source).extension().is_some_and(|it| it.eq_ignore_ascii_case("sql")) {
-            let (scenario, warnings) =
+            let ScriptScenario { scenario, remarks: warnings } =
                 script::scenario_for(&text).map_err(|reason| Failure::with_context(source, reason))?;
             return Ok(LoadedScenario { scenario, warnings });
         } else if files::is_link(&text) {

@@ -9,7 +9,7 @@ use std::thread;
 use std::time::Duration;
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
-use netsplit_lab::Experiment;
+use netsplit_lab::{Nanos, Experiment};
 use netsplit_lab::i18n::numbers::format_duration;
 
 const STATUS_INTERVAL: Duration = Duration::from_secs(10);
@@ -97,8 +97,8 @@ impl Progress {
     }
 }
 
-/// Simulates a run up to the time `until` (ns) or its end, and shows the progress if that takes long.
-pub(crate) fn simulate(experiment: &mut Experiment, until: u64) {
+/// Simulates a run up to the time `until` or its end, and shows the progress if that takes long.
+pub(crate) fn simulate(experiment: &mut Experiment, until: Nanos) {
     let (start, end) = (experiment.now(), until.min(experiment.duration()));
     let simulated = AtomicU64::new(0);
     let fraction = || simulated.load(Relaxed) as f64 / end.saturating_sub(start).max(1) as f64;

@@ -41,6 +41,8 @@ pub mod teach;
 pub use netsplit_protocols::parts::{capabilities, hashing, keyhash, placement};
 pub use netsplit_protocols::systems::prometheus::monitoring::promql;
 pub use netsplit_scenario as scenario;
+pub use netsplit_sim::time::Nanos;
+pub use netsplit_sim::trace::{NO_EVENT, NO_NODE};
 pub use netsplit_sim::{scene, small};
 pub use netsplit_stage as stage;
 
@@ -53,11 +55,11 @@ pub use catalog::ids::{FaultType, StringId};
 pub use catalog::no_op_faults::{check_membership_changes, no_op_reason};
 pub use catalog::params::quantiles;
 pub use check::consistency::Consistency;
-pub use check::explain::{OperationBar, WitnessContext};
+pub use check::explain::{LinearizationPoint, ExplainedCounts, ValueChange, VisibleSpan, OperationBar, WitnessContext};
 pub use check::grade::Grade;
 pub use check::invariants::InvariantViolation;
 pub use check::promises::CheckResult;
-pub use present::charts::{AmountLane, Band, Chart, Plot};
+pub use present::charts::{ChartLine, AmountLane, Band, Chart, Plot};
 pub use present::event_log::{LogEntry, LogPage};
 pub use present::frame::{
     ArcFrame, Frame, GroupFrame, Incarnation, KeyFrame, LegendEntry, LinkFrame, MessageFrame, NodeFrame,

@@ -106,7 +106,7 @@ fn to_fault(incident: &Incident<'_, NodeId>, bits: u64) -> Fault {
         "cut" => FaultKind::Cut,
         "loss" => FaultKind::Loss(probability),
         "duplicate" => FaultKind::Duplicate(probability),
-        "reorder" => FaultKind::Reorder(probability, 10 * MILLISECOND + bits % (200 * MILLISECOND)),
+        "reorder" => FaultKind::Reorder { probability, delay: 10 * MILLISECOND + bits % (200 * MILLISECOND) },
         // The only remaining kind is "latency".
         _ => FaultKind::Latency(bits % (300 * MILLISECOND)),
     };

@@ -14,16 +14,16 @@ pub use crate::condition::Condition;
 pub enum Kind {
     /// A boolean, with its default.
     Bool(bool),
-    /// An integer: `(default, min, max)`.
-    Int(i64, i64, i64),
-    /// A real number: `(default, min, max)`.
-    Real(f64, f64, f64),
-    /// A duration: `(default, min, max)`.
-    Duration(Nanos, Nanos, Nanos),
-    /// One of several options, each `(id, label)`. The first is the default.
-    Choice(&'static [(&'static str, &'static str)]),
-    /// A distribution of durations: `(default, max)`, where `max` bounds the distribution's time parameters.
-    Distribution(DefaultDistribution, Nanos),
+    /// An integer.
+    Int { default: i64, min: i64, max: i64 },
+    /// A real number.
+    Real { default: f64, min: f64, max: f64 },
+    /// A duration.
+    Duration { default: Nanos, min: Nanos, max: Nanos },
+    /// One of the options with these ids. The first is the default.
+    Choice(&'static [&'static str]),
+    /// A distribution of durations. `max` bounds its time parameters.
+    Distribution { default: DefaultDistribution, max: Nanos },
 }
 
 /// The default value of a distribution parameter. Unlike [`Distribution`], it is `Copy`, which suits static
@@ -32,12 +32,12 @@ pub enum Kind {
 pub enum DefaultDistribution {
     /// A fixed duration.
     Constant(Nanos),
-    /// A uniform distribution: `(min, max)`.
-    Uniform(Nanos, Nanos),
+    /// A uniform distribution.
+    Uniform { min: Nanos, max: Nanos },
     /// An exponential distribution with this mean.
     Exponential(Nanos),
-    /// A log-normal distribution: `(median, sigma)`.
-    LogNormal(Nanos, f64),
+    /// A log-normal distribution.
+    LogNormal { median: Nanos, sigma: f64 },
 }
 
 impl DefaultDistribution {
@@ -45,9 +45,9 @@ impl DefaultDistribution {
     pub fn distribution(self) -> Distribution {
         match self {
             Self::Constant(duration) => Distribution::Constant(duration),
-            Self::Uniform(min, max) => Distribution::Uniform { min, max },
+            Self::Uniform { min, max } => Distribution::Uniform { min, max },
             Self::Exponential(mean) => Distribution::Exponential { mean },
-            Self::LogNormal(median, sigma) => Distribution::LogNormal { median, sigma },
+            Self::LogNormal { median, sigma } => Distribution::LogNormal { median, sigma },
         }
     }
 }
@@ -86,11 +86,11 @@ impl Kind {
     pub fn default(&self) -> Value {
         match self {
             Self::Bool(value) => Value::Bool(*value),
-            Self::Int(value, ..) => Value::Int(*value),
-            Self::Real(value, ..) => Value::Real(*value),
-            Self::Duration(value, ..) => Value::Duration(*value),
-            Self::Choice(options) => Value::Choice(options.first().map_or("", |option| option.0)),
-            Self::Distribution(default, _) => Value::Distribution(default.distribution()),
+            Self::Int { default: value, .. } => Value::Int(*value),
+            Self::Real { default: value, .. } => Value::Real(*value),
+            Self::Duration { default: value, .. } => Value::Duration(*value),
+            Self::Choice(options) => Value::Choice(options.first().copied().unwrap_or_default()),
+            Self::Distribution { default, .. } => Value::Distribution(default.distribution()),
         }
     }
 }
@@ -224,6 +224,20 @@ pub struct MessageKind {
     pub role: Role,
     /// The shape in which it is drawn.
     pub shape: Shape,
+    /// Whether nodes send it all the time, mainly to show that they are alive. Pictures can hide such messages.
+    pub is_heartbeat: bool,
+}
+
+impl MessageKind {
+    pub const fn new(label: &'static str, role: Role, shape: Shape) -> Self {
+        Self { label, role, shape, is_heartbeat: false }
+    }
+
+    /// Declares the message to be a heartbeat.
+    #[must_use]
+    pub const fn heartbeat(self) -> Self {
+        Self { is_heartbeat: true, ..self }
+    }
 }
 
 /// The arrangement of the nodes on screen.
@@ -252,6 +266,9 @@ pub struct NodeRole {
     /// Whether nodes with this role issue client operations.
     pub client: bool,
 }
+
+/// The [`Series::id`] of a metric.
+pub type SeriesId = &'static str;
 
 /// A metric that is charted over time. Its values come from
 /// [`ClusterView::values`](crate::view::ClusterView::values).

@@ -48,11 +48,19 @@ pub enum Distribution {
         /// The number of phases, clamped to between 1 and 16.
         phases: u32,
     },
-    /// A mixture of `(weight, distribution)` components, each chosen in proportion to its weight.
-    Mixture(Vec<(f64, Distribution)>),
+    /// A mixture of distributions.
+    Mixture(Vec<MixtureComponent>),
     /// Evenly spaced quantiles of measured data, in ascending order. Samples interpolate linearly between
     /// them.
     Empirical(Vec<Nanos>),
+}
+
+/// One distribution of a [mixture](Distribution::Mixture).
+#[derive(Clone, Debug, PartialEq)]
+pub struct MixtureComponent {
+    /// The component is chosen in proportion to this.
+    pub weight: f64,
+    pub distribution: Distribution,
 }
 
 /// Samples an exponential distribution. This has a fast path because most arrival and service times use it.
@@ -119,16 +127,16 @@ impl Distribution {
                 nanos_from_f64(*mean as f64 * sum / f64::from(phases))
             }
             Self::Mixture(components) => {
-                let total: f64 = components.iter().map(|(weight, _)| weight).sum();
+                let total: f64 = components.iter().map(|MixtureComponent { weight, .. }| weight).sum();
                 let mut remaining = draw::unit(bits) * total;
-                for (weight, component) in components {
+                for MixtureComponent { weight, distribution: component } in components {
                     if remaining < *weight {
                         // A second draw keeps the sample independent of the choice of component.
                         return component.sample(draw::keyed(bits, 1));
                     }
                     remaining -= weight;
                 }
-                components.last().map_or(0, |(_, component)| component.sample(draw::keyed(bits, 1)))
+                components.last().map_or(0, |MixtureComponent { distribution: component, .. }| component.sample(draw::keyed(bits, 1)))
             }
             Self::Empirical(quantiles) => match quantiles.as_slice() {
                 [] => 0,
@@ -156,8 +164,8 @@ impl Distribution {
             Self::Pareto { scale, shape } if *shape > 1.0 => *scale as f64 * shape / (shape - 1.0),
             Self::Pareto { .. } => f64::INFINITY,
             Self::Mixture(components) => {
-                let total: f64 = components.iter().map(|(weight, _)| weight).sum();
-                components.iter().map(|(weight, component)| weight * component.mean()).sum::<f64>()
+                let total: f64 = components.iter().map(|MixtureComponent { weight, .. }| weight).sum();
+                components.iter().map(|MixtureComponent { weight, distribution: component }| weight * component.mean()).sum::<f64>()
                     / total.max(f64::MIN_POSITIVE)
             }
             Self::Empirical(quantiles) => {

@@ -77,16 +77,16 @@ pub enum FaultKind {
     Loss(f64),
     /// Duplicates each datagram with this probability.
     Duplicate(f64),
-    /// `(probability, delay)`: delays some datagrams, so that later ones overtake them.
-    Reorder(f64, Nanos),
+    /// Delays some datagrams, so that later ones overtake them.
+    Reorder { probability: f64, delay: Nanos },
     /// Adds this much latency to every message.
     Latency(Nanos),
     /// Limits each link to this many bytes per second.
     Bandwidth(u64),
     /// Multiplies the request rate of open-loop clients by this factor.
     TrafficSpike(f64),
-    /// `(key, fraction)`: directs that fraction of the operations to one key.
-    HotKey(u64, f64),
+    /// Directs a fraction of the operations to one key.
+    HotKey { key: u64, fraction: f64 },
     /// Drops [`Fault::message`]. On a stream, the message is retransmitted.
     DropMessage,
     /// Delays [`Fault::message`] by this long.
@@ -119,11 +119,11 @@ impl FaultKind {
             Self::Flap(..) => FaultType::Flap,
             Self::Loss(..) => FaultType::Loss,
             Self::Duplicate(..) => FaultType::Duplicate,
-            Self::Reorder(..) => FaultType::Reorder,
+            Self::Reorder { .. } => FaultType::Reorder,
             Self::Latency(..) => FaultType::Latency,
             Self::Bandwidth(..) => FaultType::Bandwidth,
             Self::TrafficSpike(..) => FaultType::TrafficSpike,
-            Self::HotKey(..) => FaultType::HotKey,
+            Self::HotKey { .. } => FaultType::HotKey,
             Self::DropMessage => FaultType::DropMessage,
             Self::DelayMessage(..) => FaultType::DelayMessage,
             Self::DuplicateMessage(..) => FaultType::DuplicateMessage,

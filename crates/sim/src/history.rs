@@ -10,7 +10,7 @@ use crate::time::{Nanos, SECOND};
 use crate::view::Text;
 use crate::watch::Violation;
 
-pub use crate::operation::{Function, Operation, Step};
+pub use crate::operation::{Conditional, Key, StoredValue, Function, Operation, Step};
 
 /// The reason why an operation did not succeed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -56,18 +56,18 @@ pub struct Observation {
 /// The type and details of an [`Observation`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum ObservationKind {
-    /// `(operation, intended_start)`: a client started an operation, which was due at that true time.
-    Invoke(Operation, Nanos),
-    /// `(number, outcome, attempts)`: the client's operation with that number ended.
-    Complete(u64, Outcome, u32),
-    /// `(text, notable)`: the node explained what it did. Playback can pause at a notable note.
-    Note(Text, bool),
-    /// `(index, started)`: the schedule entry at that index started (true) or ended (false).
-    Fault(u32, bool),
+    /// A client started an operation, which was `due` at that true time.
+    Invoke { operation: Operation, due: Nanos },
+    /// The client's operation with this number ended.
+    Complete { number: u64, outcome: Outcome, attempts: u32 },
+    /// The node explained what it did. Playback can pause at a notable note.
+    Note { text: Text, is_notable: bool },
+    /// The schedule entry at this index started or ended.
+    Fault { entry: u32, is_start: bool },
     /// The schedule entry at this index had no effect, for example because it found no target.
     NoEffect(u32),
-    /// `(receiver, message_kind)`: a message from the node was dropped or refused, or its receiver was down.
-    Lost(NodeId, u8),
+    /// A message from the node was dropped or refused, or its receiver was down.
+    Lost { receiver: NodeId, message_kind: u8 },
     /// The node's process started.
     Started,
     /// The node's process ended, and this many unsynced writes were lost.
@@ -175,8 +175,8 @@ impl Tally {
         self.start_times.values().map(client_bytes).sum()
     }
 
-    /// Returns the `(ok, failed)` counts for the second before `now`, at a resolution of 50 ms.
-    pub fn last_second(&self, now: Nanos) -> (u64, u64) {
+    /// Returns the counts for the second before `now`, at a resolution of 50 ms.
+    pub fn last_second(&self, now: Nanos) -> OutcomeCounts {
         let current = now / BUCKET_WIDTH;
         let first = (current + 1).saturating_sub(BUCKETS as u64);
         let is_retained = |number: &u64| number + BUCKETS as u64 > self.newest_bucket;
@@ -186,8 +186,16 @@ impl Tally {
             ok += u64::from(bucket.ok);
             failed += u64::from(bucket.failed);
         }
-        (ok, failed)
+        OutcomeCounts { ok, failed }
     }
+}
+
+/// How many client operations have ended in each way.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub struct OutcomeCounts {
+    pub ok: u64,
+    /// Those that failed, or ended with an unknown outcome.
+    pub failed: u64,
 }
 
 #[cfg(test)]
@@ -206,12 +214,12 @@ mod tests {
             tally.end(number * 100 * MS, CLIENT, number, if number % 4 == 0 { FAILED } else { OK });
         }
         assert_eq!((tally.ok, tally.failed), (30, 10));
-        assert_eq!(tally.last_second(3_900 * MS), (8, 2));
+        assert_eq!(tally.last_second(3_900 * MS), OutcomeCounts { ok: 8, failed: 2 });
         // Half a second later, half of the operations have left the window.
-        assert_eq!(tally.last_second(4_430 * MS), (4, 1));
-        assert_eq!(tally.last_second(6 * SECOND), (0, 0));
+        assert_eq!(tally.last_second(4_430 * MS), OutcomeCounts { ok: 4, failed: 1 });
+        assert_eq!(tally.last_second(6 * SECOND), OutcomeCounts { ok: 0, failed: 0 });
         tally.end(60 * SECOND, CLIENT, 99, OK);
-        assert_eq!(tally.last_second(60 * SECOND), (1, 0));
+        assert_eq!(tally.last_second(60 * SECOND), OutcomeCounts { ok: 1, failed: 0 });
     }
 
     #[test]
@@ -224,7 +232,7 @@ mod tests {
         tally.end(5, CLIENT, 3, OK);
         assert_eq!(tally.first_open(CLIENT), Some(background), "a crash must still be able to end it");
         tally.end(6, CLIENT, background, OK);
-        assert_eq!((tally.ok, tally.first_open(CLIENT), tally.last_second(6)), (1, None, (1, 0)));
+        assert_eq!((tally.ok, tally.first_open(CLIENT), tally.last_second(6)), (1, None, OutcomeCounts { ok: 1, failed: 0 }));
     }
 
     #[test]

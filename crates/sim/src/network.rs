@@ -106,8 +106,8 @@ pub struct Network {
     /// The profile index for each pair of zones, stored at `from * zones + to`. If empty, the default
     /// applies.
     pub by_zone: Vec<u16>,
-    /// The profile index for individual `(from, to)` links. It takes precedence over `by_zone`.
-    pub by_link: Map<(u32, u32), u16>,
+    /// The profile index for individual links. It takes precedence over `by_zone`.
+    pub by_link: Map<DirectedLink, u16>,
     /// The initial retransmission timeout of a stream. It doubles up to three times.
     pub retransmit_timeout: Nanos,
     /// The timeout for establishing a connection, capped by the stall timeout. Both ends are notified when it
@@ -161,8 +161,26 @@ impl Network {
             index = self.by_zone[usize::from(from_zone) * usize::from(self.zones) + usize::from(to_zone)];
         }
         if !self.by_link.is_empty() {
-            index = self.by_link.get(&(from, to)).copied().unwrap_or(index);
+            index = self.by_link.get(&DirectedLink { from, to }).copied().unwrap_or(index);
         }
         &self.profiles[usize::from(index)]
+    }
+}
+
+/// The link from one node to another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct DirectedLink {
+    pub from: u32,
+    pub to: u32,
+}
+
+impl DirectedLink {
+    pub const fn new(from: u32, to: u32) -> Self {
+        Self { from, to }
+    }
+
+    /// Whether it connects these nodes, in either direction.
+    pub fn joins(self, a: u32, b: u32) -> bool {
+        self == Self::new(a, b) || self == Self::new(b, a)
     }
 }

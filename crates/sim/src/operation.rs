@@ -1,5 +1,42 @@
 //! Client operations, in a form that is common to all systems.
 
+/// A key, or another object that clients operate on.
+pub type Key = u64;
+/// A value that a client has written.
+pub type StoredValue = u64;
+
+/// The result of an update that depends on a condition, such as a compare-and-set or a transfer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Conditional {
+    /// The condition held, and the update took effect.
+    Applied,
+    /// The condition did not hold, so nothing changed.
+    Declined,
+}
+
+impl Conditional {
+    /// The encoded results, for use in patterns.
+    pub const APPLIED: Option<u64> = Some(1);
+    pub const DECLINED: Option<u64> = Some(0);
+
+    pub const fn applied_if(condition: bool) -> Self {
+        if condition { Self::Applied } else { Self::Declined }
+    }
+
+    /// Encodes it as an operation's result.
+    pub const fn encode(self) -> Option<u64> {
+        match self {
+            Self::Applied => Self::APPLIED,
+            Self::Declined => Self::DECLINED,
+        }
+    }
+
+    /// Decodes the result of a conditional update. One without a result has taken effect.
+    pub const fn decode(result: Option<u64>) -> Self {
+        Self::applied_if(!matches!(result, Self::DECLINED))
+    }
+}
+
 /// The type of an [`Operation`].
 ///
 /// Each variant defines the meaning of the operation's `key`, `value` and `expected` fields, and of its
@@ -11,8 +48,8 @@ pub enum Function {
     Read,
     /// Writes `value` to `key`.
     Write,
-    /// Compare-and-set: writes `value` if `key` holds `expected`, where 0 means no value. Returns 1 on
-    /// success, otherwise 0.
+    /// Compare-and-set: writes `value` if `key` holds `expected`, which may be [`Operation::ABSENT`]. Returns a
+    /// [`Conditional`].
     Cas,
     /// A request that involves no data, as in load balancing.
     Call,
@@ -30,8 +67,8 @@ pub enum Function {
     Poll,
     /// Adds `value` to a set or a counter. For a counter, it is an `i64` cast to `u64`.
     Add,
-    /// Transfers `value` from account `key` to account `expected`, which may be the same. Returns 1, or 0 if
-    /// the balance is too low.
+    /// Transfers `value` from account `key` to account `expected`, which may be the same. Returns a
+    /// [`Conditional`], which is declined if the balance is too low.
     Transfer,
     /// Returns all accounts as a list of alternating account numbers and balances.
     Balances,
@@ -40,12 +77,13 @@ pub enum Function {
     Transact,
     /// Deletes `key`.
     Delete,
-    /// Removes `value` from a set, or subtracts it from a counter. Returns 1, or 0 if there was nothing to
-    /// remove.
+    /// Removes `value` from a set, or subtracts it from a counter. Returns a [`Conditional`], which is declined if
+    /// there was nothing to remove.
     Remove,
     /// Inserts the characters encoded in `value` into the text `key`, at position `expected`.
     Insert,
-    /// Deletes the character at position `value` of a text. Returns 1, or 0 if there was nothing to delete.
+    /// Deletes the character at position `value` of a text. Returns a [`Conditional`], which is declined if there
+    /// was nothing to delete.
     Erase,
     /// Appends a record with key `key` and payload `value` to a partitioned log.
     Publish,
@@ -118,14 +156,17 @@ pub struct Operation {
     /// The type of operation, which defines the meaning of the other fields.
     pub function: Function,
     /// The key, or other object, to operate on.
-    pub key: u64,
-    /// The value to write, or 0 if unused.
+    pub key: Key,
+    /// The value to write, if the function has one.
     pub value: u64,
-    /// The value that a compare-and-set expects, another function's second argument, or 0 if unused.
+    /// The value that a compare-and-set expects, or another function's second argument.
     pub expected: u64,
 }
 
 impl Operation {
+    /// The `expected` value of a compare-and-set that succeeds if the key has no value.
+    pub const ABSENT: u64 = 0;
+
     /// The lowest number of a *background operation*: one that a node issues for its own purposes, such as
     /// waiting for a lock. These operations appear in the history and are checked, but do not count toward
     /// throughput or latency.

@@ -238,14 +238,14 @@ impl Queue {
         }
     }
 
-    /// Removes the next event and returns its `(time, slot)`, unless it is due after `until`.
+    /// Removes the next event, unless it is due after `until`.
     #[inline]
-    pub fn pop(&mut self, until: Nanos) -> Option<(Nanos, u32)> {
+    pub fn pop(&mut self, until: Nanos) -> Option<DueEvent> {
         if self.mode == Mode::Heap { self.pop_in_heap_mode(until) } else { self.pop_in_other_modes(until) }
     }
 
     #[inline(always)]
-    fn pop_in_heap_mode(&mut self, until: Nanos) -> Option<(Nanos, u32)> {
+    fn pop_in_heap_mode(&mut self, until: Nanos) -> Option<DueEvent> {
         let key = match self.heap.keys().first() {
             Some(&top) if top < self.fast_slot => {
                 if time_of(top) > until {
@@ -258,11 +258,11 @@ impl Queue {
             _ if is_no_key(self.fast_slot) || time_of(self.fast_slot) > until => return None,
             _ => std::mem::replace(&mut self.fast_slot, NO_KEY),
         };
-        Some((time_of(key), slot_of(key)))
+        Some(DueEvent { time: time_of(key), slot: slot_of(key) })
     }
 
     #[inline(never)]
-    fn pop_in_other_modes(&mut self, until: Nanos) -> Option<(Nanos, u32)> {
+    fn pop_in_other_modes(&mut self, until: Nanos) -> Option<DueEvent> {
         if self.mode == Mode::StaleRoot {
             self.remove_stale_root();
             return self.pop_in_heap_mode(until);
@@ -279,7 +279,7 @@ impl Queue {
             _ if is_no_key(self.calendar.first) || time_of(self.calendar.first) > until => return None,
             _ => self.calendar.pop(),
         };
-        Some((time_of(key), slot_of(key)))
+        Some(DueEvent { time: time_of(key), slot: slot_of(key) })
     }
 
     /// Returns the time of the next event, or `None` if the queue is empty.
@@ -294,6 +294,14 @@ impl Queue {
     pub(crate) fn heap_bytes(&self) -> usize {
         size_of_val(self.heap.keys()) + self.calendar.heap_bytes()
     }
+}
+
+/// An event that has left the queue.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct DueEvent {
+    pub time: Nanos,
+    /// Where the event is stored.
+    pub slot: u32,
 }
 
 #[cfg(test)]
@@ -343,7 +351,7 @@ mod tests {
                 let next = queue.pop(until);
                 if first_time.is_some_and(|time| time <= until) {
                     let ((time, ..), slot) = expected.pop_first().expect("the map is not empty");
-                    assert_eq!(next, Some((time, slot)));
+                    assert_eq!(next, Some(DueEvent { time, slot }));
                     now = time;
                     popped += 1;
                     free_slots.push(slot);
@@ -360,7 +368,7 @@ mod tests {
         assert!(popped > 40_000, "{popped}");
         queue.disable_calendar();
         while let Some((_, slot)) = expected.pop_first() {
-            assert_eq!(queue.pop(Nanos::MAX).map(|(_, slot)| slot), Some(slot));
+            assert_eq!(queue.pop(Nanos::MAX).map(|DueEvent { slot, .. }| slot), Some(slot));
         }
         assert_eq!(queue.pop(Nanos::MAX), None);
     }

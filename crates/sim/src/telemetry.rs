@@ -16,24 +16,31 @@ use crate::time::Nanos;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exchange {
     /// The server received a request.
-    Request(u64),
-    /// The server responded with this HTTP status.
-    Response(u64, u16),
+    Request { request: u64 },
+    /// The server responded with an HTTP status.
+    Response { request: u64, status: u16 },
 }
 
 /// The content of a [`Measurement`].
 #[derive(Clone, Debug)]
 pub enum Measured {
     /// A request of this caller started or ended.
-    Exchange(NodeId, Exchange),
-    /// `(endpoint, status, duration)`; see [`Context::count_response`].
-    Response(Option<u64>, u16, Nanos),
-    /// `(endpoint, (job, instance))`; see [`Context::expose`].
-    Exposed(u64, Box<(String, String)>),
-    /// `(endpoint, is_deleted)`; see [`Context::unexpose`].
-    Unexposed(u64, bool),
+    Exchange { caller: NodeId, exchange: Exchange },
+    /// See [`Context::count_response`].
+    Response { endpoint: Option<u64>, status: u16, duration: Nanos },
+    /// See [`Context::expose`].
+    Exposed { endpoint: u64, names: Box<EndpointNames> },
+    /// See [`Context::unexpose`].
+    Unexposed { endpoint: u64, is_deleted: bool },
     /// The process exited by itself, and its supervisor restarts it after this delay.
     Exited(Nanos),
+}
+
+/// The labels under which monitoring knows an endpoint.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EndpointNames {
+    pub job: String,
+    pub instance: String,
 }
 
 /// Something that a process observed about itself.
@@ -80,16 +87,16 @@ impl Core {
     #[cold]
     #[inline(never)]
     pub(crate) fn measure_arrival(&mut self, node: NodeId, from: NodeId, exchange: Exchange) {
-        if let Exchange::Request(_) = exchange {
-            self.measure(node, Measured::Exchange(from, exchange));
+        if let Exchange::Request { .. } = exchange {
+            self.measure(node, Measured::Exchange { caller: from, exchange });
         }
     }
 
     #[cold]
     #[inline(never)]
     pub(crate) fn measure_send(&mut self, node: NodeId, to: NodeId, exchange: Exchange) {
-        if let Exchange::Response(..) = exchange {
-            self.measure(node, Measured::Exchange(to, exchange));
+        if let Exchange::Response { .. } = exchange {
+            self.measure(node, Measured::Exchange { caller: to, exchange });
         }
     }
 
@@ -100,30 +107,30 @@ impl Core {
 }
 
 impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
-    /// Declares that an endpoint on this node has started, with its counters at zero. `names` returns its job and
-    /// its instance. From now on, the node's messages are no longer measured automatically.
-    pub fn expose(&mut self, endpoint: u64, names: impl FnOnce() -> (String, String)) {
+    /// Declares that an endpoint on this node has started, with its counters at zero. From now on, the node's messages are
+    /// no longer measured automatically.
+    pub fn expose(&mut self, endpoint: u64, names: impl FnOnce() -> EndpointNames) {
         if self.core.measuring {
-            self.core.measure(self.me, Measured::Exposed(endpoint, Box::new(names())));
+            self.core.measure(self.me, Measured::Exposed { endpoint, names: Box::new(names()) });
         }
     }
 
     /// Declares that an endpoint has stopped. Unless it `is_deleted`, monitoring keeps trying to reach it.
     pub fn unexpose(&mut self, endpoint: u64, is_deleted: bool) {
-        self.core.measure(self.me, Measured::Unexposed(endpoint, is_deleted));
+        self.core.measure(self.me, Measured::Unexposed { endpoint, is_deleted });
     }
 
     /// Counts a response of an endpoint, or of the node itself.
     pub fn count_response(&mut self, endpoint: Option<u64>, status: u16, duration: Nanos) {
         if self.core.measuring {
-            self.core.measure(self.me, Measured::Response(endpoint, status, duration));
+            self.core.measure(self.me, Measured::Response { endpoint, status, duration });
         }
     }
 
     /// Measures the start or the end of a request that no message stands for.
     pub fn count_exchange(&mut self, exchange: Exchange) {
         if self.core.measuring {
-            self.core.measure(self.me, Measured::Exchange(self.me, exchange));
+            self.core.measure(self.me, Measured::Exchange { caller: self.me, exchange });
         }
     }
 }

@@ -15,3 +15,10 @@ pub const SECOND: Nanos = 1_000_000_000;
 pub fn nanos_from_f64(value: f64) -> Nanos {
     (value + 0.5) as Nanos
 }
+
+/// The time between two instants.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub struct TimeRange {
+    pub start: Nanos,
+    pub end: Nanos,
+}

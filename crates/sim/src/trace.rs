@@ -29,6 +29,11 @@ pub enum Kind {
     Lost = 7,
 }
 
+/// Stands for the node of a fault or an action, and for the peer of an event that involves only one node.
+pub const NO_NODE: u32 = NONE;
+/// Stands for an event that does not exist, such as the cause of one that has none. Events are numbered from 1.
+pub const NO_EVENT: u64 = 0;
+
 /// One entry of the trace. It occupies 40 bytes.
 #[derive(Clone, Copy, Debug)]
 pub struct Record {
@@ -36,11 +41,11 @@ pub struct Record {
     pub event: u64,
     /// The time of the event.
     pub time: Nanos,
-    /// The time at which the message was sent, or 0 if the event involves no message.
+    /// The time at which the message was sent, if the event involves a message.
     pub sent: Nanos,
-    /// The node at which the event happened, or `u32::MAX` for faults and actions.
+    /// The node at which the event happened, or [`NO_NODE`].
     pub node: u32,
-    /// The other node involved, such as the sender of a message, or `u32::MAX` if there is none.
+    /// The other node involved, such as the sender of a message, or [`NO_NODE`].
     pub peer: u32,
     /// The low 32 bits of the causing event's number, or 0 if there is none. [`Record::cause`] restores the
     /// rest.
@@ -69,10 +74,10 @@ impl Record {
         }
     }
 
-    /// Returns the number of the event that caused this one, or 0 if there is none.
+    /// Returns the number of the event that caused this one, or [`NO_EVENT`].
     pub fn cause(&self) -> u64 {
         if self.cause == 0 {
-            return 0;
+            return NO_EVENT;
         }
         // Correct as long as the cause is fewer than 2^32 events back.
         let distance = (self.event as u32).wrapping_sub(self.cause);

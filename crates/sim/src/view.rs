@@ -7,23 +7,31 @@
 //!   files.
 //! - Captions, values and labels that are a `String` are displayed as they are, which suits names and numbers.
 //!   If one contains words, build it with [`localized()`].
-//! - A *hue* is an index into the frontend's color palette, which repeats. Protocols typically use a term or
-//!   a shard number. Hue 0 is neutral.
 //! - A node is identified by the number in its [`NodeId`](crate::NodeId).
 
 mod localized;
 
+use std::num::NonZeroU32;
+
+use crate::declare::SeriesId;
+use crate::operation::{Key, StoredValue};
 use crate::small::{self, Map, Set};
 use crate::time::Nanos;
 
 pub use localized::{Localized, localized};
+
+/// An index into the frontend's color palette, which repeats. Protocols typically use a term or a shard number.
+pub type Hue = u32;
+
+/// The hue of something that has no color of its own.
+pub const NEUTRAL_HUE: Hue = 0;
 
 /// Translatable text: the id of a message in the locale files, and its arguments.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Text {
     /// The message id, such as `raft-vote-refused`.
     pub id: &'static str,
-    /// The arguments, as `(name, value)`.
+    /// The arguments, by name.
     pub args: Vec<(&'static str, Arg)>,
 }
 
@@ -145,7 +153,7 @@ pub struct Cell {
     /// The text inside the box, such as a term number.
     pub label: String,
     /// The color of the box.
-    pub hue: u32,
+    pub hue: Hue,
     /// Whether the entry is committed. Uncommitted entries have a dashed outline.
     pub solid: bool,
 }
@@ -184,7 +192,7 @@ pub struct KeyRange {
     /// The width, relative to the other segments of the strip.
     pub width: u32,
     /// The color, typically that of the owner.
-    pub hue: u32,
+    pub hue: Hue,
     /// Whether the range is stable. A range in transition, such as one being moved, has a dashed outline.
     pub solid: bool,
 }
@@ -198,8 +206,7 @@ pub struct TreeRow {
     pub label: String,
     /// The contents. May be empty or [`localized()`].
     pub value: String,
-    /// The color, or 0 for none.
-    pub hue: u32,
+    pub hue: Hue,
 }
 
 /// How a [`TimelineInterval`] is drawn.
@@ -223,7 +230,7 @@ pub struct TimelineInterval {
     pub style: IntervalStyle,
     /// A short description.
     pub text: Text,
-    pub hue: u32,
+    pub hue: Hue,
     /// The expiry time on the node's wall clock, if known. For a wait, this is the timestamp that must pass.
     pub until: Option<Nanos>,
 }
@@ -232,37 +239,68 @@ pub struct TimelineInterval {
 /// [`localized()`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum Item {
-    /// `(label, value)`: a row in the inspector. The first two facts also appear on the node's card.
-    Fact(&'static str, String),
-    /// `(label, remaining, total)`: a timer on the node's own clock, drawn as an arc around the node.
-    Timer(&'static str, Nanos, Nanos),
-    /// `(in_service, waiting, limit)`: a work queue, drawn as dots. A limit of 0 means unbounded.
-    Queue(u32, u32, u32),
-    /// `(label, start, end)`: a period on the node's wall clock, such as a lease. If the node reports it at
-    /// [`Detail::Card`], it is also drawn as a [`TimelineInterval`] in the node's hue.
-    Interval(&'static str, Nanos, Nanos),
-    /// `(label, earliest, latest)`: the clock's bounds on the current time. The space-time diagram shows them
-    /// at the start and the end of a wait.
-    Clock(&'static str, Nanos, Nanos),
+    /// A row in the inspector. The first two facts also appear on the node's card.
+    Fact { label: &'static str, value: String },
+    /// A timer on the node's own clock, drawn as an arc around the node.
+    Timer { label: &'static str, remaining: Nanos, total: Nanos },
+    /// A work queue, drawn as dots.
+    Queue(WorkQueue),
+    /// A period on the node's wall clock, such as a lease. If the node reports it at [`Detail::Card`], it is also drawn as a
+    /// [`TimelineInterval`] in the node's hue.
+    Interval { label: &'static str, start: Nanos, end: Nanos },
+    /// The clock's bounds on the current time. The space-time diagram shows them at the start and the end of a wait.
+    Clock { label: &'static str, earliest: Nanos, latest: Nanos },
     /// An interval that appears only in the space-time diagram. Report it at [`Detail::Card`], which is the
     /// level that the diagram requests.
     TimelineInterval(TimelineInterval),
-    /// `(label, cells)`: the last entries of a log, oldest first.
-    Cells(&'static str, Vec<Cell>),
+    /// The last entries of a log, oldest first.
+    Cells { label: &'static str, cells: Vec<Cell> },
     /// Acknowledged log entries that are unreplicated or lost.
     UnsafeWrites(UnsafeWrites),
     /// This node's view of the hash ring.
     Ring(Vec<RingArc>),
-    /// `(label, ranges)`: key ranges drawn side by side, in key order.
-    Strip(&'static str, Vec<KeyRange>),
-    /// `(label, rows)`: a hierarchy, such as racks and hosts, a Merkle tree or file paths.
-    Tree(&'static str, Vec<TreeRow>),
-    /// `(label, rows)`: a table whose rows are `(name, value, hue)`.
-    Table(&'static str, Vec<(String, String, u32)>),
-    /// `(label, peers)`: this node's view of its peers, each as `(node, state, hue)`.
-    Matrix(&'static str, Vec<(u32, String, u32)>),
+    /// Key ranges drawn side by side, in key order.
+    Strip { label: &'static str, ranges: Vec<KeyRange> },
+    /// A hierarchy, such as racks and hosts, a Merkle tree or file paths.
+    Tree { label: &'static str, rows: Vec<TreeRow> },
+    /// A table of named values.
+    Table { label: &'static str, rows: Vec<TableRow> },
+    /// This node's view of its peers.
+    Matrix { label: &'static str, peers: Vec<PeerState> },
     /// A line of text.
     Line(Text),
+}
+
+impl Item {
+    pub fn fact(label: &'static str, value: String) -> Self {
+        Self::Fact { label, value }
+    }
+}
+
+/// One row of an [`Item::Table`]. Its value may be [`localized()`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TableRow {
+    pub name: String,
+    pub value: String,
+    pub hue: Hue,
+}
+
+/// What a node believes about one peer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PeerState {
+    pub node: u32,
+    /// May be [`localized()`].
+    pub state: String,
+    pub hue: Hue,
+}
+
+/// The jobs at a node's workers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WorkQueue {
+    pub in_service: u32,
+    pub waiting: u32,
+    /// The most jobs that may wait, unless the queue is unbounded.
+    pub limit: Option<NonZeroU32>,
 }
 
 /// The displayed state of one node, returned by [`Node::observe`](crate::Node::observe).
@@ -277,7 +315,7 @@ pub enum Item {
 /// view.mark = Mark::Leader;
 /// view.hue = 3;
 /// view.caption = localized("phrase-term", &[("term", &3)]);
-/// view.items.push(Item::Fact("commit-index", 17.to_string()));
+/// view.items.push(Item::fact("commit-index", 17.to_string()));
 /// ```
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeView {
@@ -287,8 +325,8 @@ pub struct NodeView {
     pub role: &'static str,
     /// The status marker.
     pub mark: Mark,
-    /// The color, typically a term, shard or version number. 0 is neutral.
-    pub hue: u32,
+    /// The color, typically a term, shard or version number.
+    pub hue: Hue,
     /// The style to use if the node is drawn as a dot.
     pub dot: Dot,
     /// A second line of text inside the node, such as "term 3". May be empty or [`localized()`].
@@ -304,7 +342,7 @@ impl NodeView {
             body,
             role,
             mark: Mark::None,
-            hue: 0,
+            hue: NEUTRAL_HUE,
             dot: Dot::Full,
             caption: String::new(),
             items: Vec::new(),
@@ -350,8 +388,8 @@ pub struct KeyMovement {
 /// The result of looking up where a key is stored, returned by [`Node::locate_key`](crate::Node::locate_key).
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct KeyLocation {
-    /// The steps that map the key to its partition, each as `(label, value)`.
-    pub hash: Vec<(&'static str, String)>,
+    /// The steps that map the key to its partition.
+    pub hash: Vec<HashStep>,
     /// The key's position on [`ClusterView::ring`], out of 2^32.
     pub ring_position: Option<u32>,
     /// The node that currently serves the key, if any.
@@ -364,14 +402,20 @@ pub struct KeyLocation {
     pub route: Vec<Text>,
 }
 
-impl KeyLocation {}
+/// One step from a key to its partition, such as a hash or a slot number.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HashStep {
+    /// A message id.
+    pub label: &'static str,
+    pub value: String,
+}
 
 /// A set of related nodes, such as the replicas of a shard.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Group {
     /// A short name, such as "shard 2". May be [`localized()`].
     pub label: String,
-    pub hue: u32,
+    pub hue: Hue,
     pub nodes: Vec<u32>,
     /// Whether a request is still waiting for a reply from this group.
     pub awaited: bool,
@@ -380,26 +424,50 @@ pub struct Group {
 /// Global state that no single node knows, returned by [`Node::overview`](crate::Node::overview).
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ClusterView {
-    /// The current states to draw as bands on the timeline, such as the leader, each as `(lane_id, label,
-    /// hue)`. Simultaneous bands are stacked. A label may be [`localized()`].
-    pub bands: Vec<(&'static str, String, u32)>,
-    /// The current value of each [`Series`](crate::declare::Series), as `(series_id, value)`.
-    pub values: Vec<(&'static str, f64)>,
+    /// The current states to draw as bands on the timeline, such as the leader. Simultaneous bands are stacked.
+    pub bands: Vec<LaneBand>,
+    /// The current value of each [`Series`](crate::declare::Series).
+    pub values: Vec<(SeriesId, f64)>,
     /// The actual hash ring. Empty if the system has none.
     pub ring: Vec<RingArc>,
     /// The partitioning of keys. Empty if the system does not partition them.
     pub partitioning: Partitioning,
-    /// The number of requests that have been routed to each server so far, as `(node, count)`. Empty if nothing routes
-    /// them, or if [`Self::partitioning`] has the counts.
-    pub routed_requests: Vec<(u32, u64)>,
+    /// The number of requests that have been routed to each server so far. Empty if nothing routes them, or if
+    /// [`Self::partitioning`] has the counts.
+    pub routed_requests: Vec<RequestCount>,
     /// Groups of related nodes. In a column layout, each group is drawn in a box.
     pub groups: Vec<Group>,
-    /// Badges that show how other nodes regard a node, each as `(node, badge_id)`. An example is `left_out`.
-    pub badges: Vec<(u32, &'static str)>,
+    /// Badges that show how other nodes regard a node.
+    pub badges: Vec<NodeBadge>,
     /// An explanation of the system's latest decision.
     pub latest_decision: Option<Text>,
     /// The action that an operator must take, if the system cannot recover by itself.
     pub remedy: Option<Remedy>,
+}
+
+/// A state that the timeline draws as a band.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct LaneBand {
+    /// The id of one of the system's lanes.
+    pub lane: &'static str,
+    /// May be [`localized()`].
+    pub label: String,
+    pub hue: Hue,
+}
+
+/// The number of requests that one server has received.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RequestCount {
+    pub node: u32,
+    pub requests: u64,
+}
+
+/// A badge on a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct NodeBadge {
+    pub node: u32,
+    /// The kind of badge, such as `left_out`.
+    pub id: &'static str,
 }
 
 /// An action that an operator must take before a system can serve requests again.
@@ -417,23 +485,22 @@ pub struct Remedy {
 /// with the results that clients saw.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StoredData {
-    /// The surviving versions of each key, as `(key, values)` with the oldest value first. `None` if the
-    /// protocol does not order versions.
-    pub versions: Option<Vec<(u64, Vec<u64>)>>,
-    /// The `(key, value)` pairs on each replica. Empty unless every replica stores all keys.
-    pub replicas: Vec<Vec<(u64, u64)>>,
+    /// The surviving versions of each key, oldest first. `None` if the protocol does not order versions.
+    pub versions: Option<Vec<(Key, Vec<StoredValue>)>>,
+    /// The contents of each replica. Empty unless every replica stores all keys.
+    pub replicas: Vec<Vec<(Key, StoredValue)>>,
 }
 
 impl StoredData {
     /// The entry that a delete leaves in [`Self::versions`]. Unlike a value, it can occur many times.
-    pub const TOMBSTONE: u64 = u64::MAX;
+    pub const TOMBSTONE: StoredValue = u64::MAX;
 
-    /// Builds the version history from `(key, value)` writes in the order in which they were applied.
+    /// Builds the version history from writes in the order in which they were applied.
     ///
     /// Written values are unique, so a repeated value is a retry that was applied again. Only its last
     /// occurrence is kept.
-    pub fn from_writes(writes: Vec<(u64, u64)>) -> Self {
-        let mut versions: Map<u64, Vec<u64>> = Map::new();
+    pub fn from_writes(writes: Vec<(Key, StoredValue)>) -> Self {
+        let mut versions: Map<Key, Vec<StoredValue>> = Map::new();
         for (key, value) in writes {
             versions.get_or_insert_with(key, Vec::new).push(value);
         }

@@ -1,6 +1,6 @@
 //! Gives the boards of two compared runs one scale, so that equal amounts look equal.
 
-use netsplit_sim::scene::{Board, Phase, Tracks, Tray};
+use netsplit_sim::scene::{GraphLevel, TrayContents, Board, Phase, Tracks, Tray};
 
 use crate::snapshot::Snapshot;
 
@@ -23,12 +23,12 @@ fn longest_queue(phase: &Phase<Tray>) -> u64 {
 }
 
 pub(crate) fn item_count(tray: &Tray) -> u64 {
-    tray.contents.iter().map(|(count, ..)| count).sum()
+    tray.contents.iter().map(|TrayContents { count, .. }| count).sum()
 }
 
 /// Gives each graph the vertical axis of its counterpart, if that reaches higher.
 fn share_levels(tracks: &mut Tracks, other: &Tracks) {
-    let top = |levels: &[(f64, String)]| levels.last().map_or(0.0, |(value, _)| *value);
+    let top = |levels: &[GraphLevel]| levels.last().map_or(0.0, |level| level.value);
     for (graph, other) in tracks.graphs.iter_mut().zip(&other.graphs) {
         if top(&other.levels) > top(&graph.levels) {
             graph.levels.clone_from(&other.levels);

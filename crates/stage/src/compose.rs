@@ -7,7 +7,7 @@ use crate::geometry::{Rect, rect, shortfall};
 use crate::painter::Painter;
 use crate::picture::{Options, Picture};
 use crate::snapshot::Snapshot;
-use crate::{boards, callout, map};
+use crate::{Areas, boards, callout, map};
 
 const GAP: f64 = 10.0;
 /// In a shorter picture, the map gets all the space.
@@ -158,7 +158,7 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
         let area = Rect { width: options.panel.map_or(area.width, |panel| panel.x - GAP - area.x), ..area };
         return Split { map: area, board: Some(area) };
     }
-    if let Some((map, board)) = options.shared_areas {
+    if let Some(Areas { map, board }) = options.shared_areas {
         return Split { map, board };
     }
     if options.hides_map && snapshot.scene.board.is_some() {
@@ -279,8 +279,8 @@ fn cheapest_split(
             + 10.0 * need_for_height * (board.width / area.width).min(0.8)
             + if !is_wide && needs.width * 2.0 < board.width { 1.5 } else { 0.0 }
     };
-    let previous = options.previous_areas.filter(|(map, board)| area.encloses(map.union(*board)));
-    let previous = previous.map(|(map, board)| Split { map, board: Some(board) });
+    let previous = options.previous_areas.filter(|it| it.board.is_some_and(|board| area.encloses(it.map.union(board))));
+    let previous = previous.map(|Areas { map, board }| Split { map, board });
     let whole = Split { map: area, board: None };
     let (mut best, mut best_cost) =
         previous.map_or((whole, f64::MAX), |split| (split, cost(&split) - SWITCHING_COST));

@@ -8,7 +8,7 @@ mod table;
 mod tracks;
 mod words;
 
-use netsplit_sim::scene::Board;
+use netsplit_sim::scene::{BoardHeading, Board};
 use netsplit_sim::text;
 
 pub(crate) use self::words::Words;
@@ -20,7 +20,7 @@ use crate::snapshot::Snapshot;
 pub fn describe_board(snapshot: &Snapshot) -> Vec<String> {
     let (words, scene, mut lines) = (Words::new(snapshot), &snapshot.scene, Vec::new());
     if let Some(board) = &scene.board {
-        let (title, subtitle) = board.heading();
+        let BoardHeading { title, subtitle } = board.heading();
         describe_contents(&words.about(&[title, subtitle]), board, &mut lines);
         if lines.iter().all(String::is_empty) {
             lines.push(words.sentence(&text!("speech-empty-board"), &[]));

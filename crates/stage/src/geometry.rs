@@ -9,6 +9,13 @@ pub struct Point {
     pub y: f64,
 }
 
+/// A width and a height.
+#[derive(Clone, Copy, Debug, PartialEq, Default)]
+pub struct Size {
+    pub width: f64,
+    pub height: f64,
+}
+
 pub const fn point(x: f64, y: f64) -> Point {
     Point { x, y }
 }

@@ -53,7 +53,7 @@ impl Painter<'_> {
     pub(crate) fn pause_bars(&mut self, center: Point, half: f64, color: Color) {
         let bars =
             [-0.55, 0.55].map(|side| Rect::around(center.offset(side * half, 0.0), half * 0.6, half * 2.0));
-        self.draw(Figure::Rects(bars.into(), 0.5), Some(color.into()), None);
+        self.draw(Figure::Rects { rects: bars.into(), radius: 0.5 }, Some(color.into()), None);
     }
 
     pub(crate) fn arrowhead(&mut self, from: Point, tip: Point, size: f64, color: Color) {
@@ -128,7 +128,7 @@ impl Painter<'_> {
     /// Fills rectangles in one style, and returns the color for text on them.
     pub(crate) fn cells(&mut self, cells: Vec<Rect>, color: Color, fill: Fill) -> Color {
         let side = cells.iter().map(|cell| cell.width.min(cell.height)).fold(0.0, f64::max);
-        let figure = Figure::Rects(cells.clone(), (side / 4.0).min(4.0));
+        let figure = Figure::Rects { rects: cells.clone(), radius: (side / 4.0).min(4.0) };
         match fill {
             Fill::Tinted => self.draw(figure, Some(color.at(0.18)), Some(color.stroke(1.0))),
             Fill::Faded => self.draw(figure, Some(color.at(0.3)), None),
@@ -136,7 +136,7 @@ impl Painter<'_> {
             Fill::Partial(percent) => {
                 let done =
                     |cell: &Rect| Rect { width: cell.width * f64::from(percent.min(100)) / 100.0, ..*cell };
-                self.draw(Figure::Rects(cells.iter().map(done).collect(), 2.0), Some(color.at(0.4)), None);
+                self.draw(Figure::Rects { rects: cells.iter().map(done).collect(), radius: 2.0 }, Some(color.at(0.4)), None);
                 self.draw(figure, None, Some(color.stroke(1.2).dashed()));
             }
             Fill::Hatched => {
@@ -237,7 +237,7 @@ impl Painter<'_> {
             MessageShape::Hexagon => self.polygon(corners(6), fill, stroke),
             MessageShape::Pill => self.fill(Rect::around(center, 16.0, 8.0), 4.0, color),
             MessageShape::Square | MessageShape::HollowSquare | MessageShape::TickSquare => {
-                self.draw(Figure::Rects(vec![Rect::around(center, 9.0, 9.0)], 1.5), fill, stroke);
+                self.draw(Figure::Rects { rects: vec![Rect::around(center, 9.0, 9.0)], radius: 1.5 }, fill, stroke);
             }
         }
         if kind.shape == MessageShape::TickSquare {

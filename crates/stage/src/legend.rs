@@ -43,7 +43,7 @@ impl Drawing {
         for item in items {
             self.scaled(area, scale, &mut |drawing, _| {
                 drawing.extend(&item.swatch);
-                drawing.label((SWATCH_SIZE + 5.0, 2.0), font, Color::MUTED, &item.label);
+                drawing.label(point(SWATCH_SIZE + 5.0, 2.0), font, Color::MUTED, &item.label);
             });
             area.x += pitch(item) * scale;
         }

@@ -45,9 +45,10 @@ pub mod svg;
 pub mod traffic;
 
 pub use describe::describe_board;
-pub use geometry::{Point, Rect, point, rect};
+pub use geometry::{Point, Rect, Size, point, rect};
 pub use legend::{LegendItem, MAX_LEGEND_ITEMS, SWATCH_SIZE, legend};
 pub use metrics::{Font, bold, regular};
-pub use picture::{BoxPlace, NodePlace, Options, Picture, Spotlight, Target};
+pub use netsplit_sim::network::DirectedLink;
+pub use picture::{Areas, MovedNode, PartitionLine, BoxPlace, NodePlace, Options, Picture, Spotlight, Target};
 pub use shape::{Align, Color, Figure, Paint, Shape, Stroke};
 pub use snapshot::{Actor, InFlight, Link, LinkState, Partition, Snapshot, Status};

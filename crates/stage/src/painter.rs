@@ -176,20 +176,20 @@ impl<'a> Painter<'a> {
     }
 
     pub(crate) fn fill(&mut self, area: Rect, radius: f64, paint: impl Into<Paint>) {
-        self.draw(Figure::Rects(vec![area], radius), Some(paint.into()), None);
+        self.draw(Figure::Rects { rects: vec![area], radius }, Some(paint.into()), None);
     }
 
     pub(crate) fn outline(&mut self, area: Rect, radius: f64, stroke: Stroke) {
-        self.draw(Figure::Rects(vec![area], radius), None, Some(stroke));
+        self.draw(Figure::Rects { rects: vec![area], radius }, None, Some(stroke));
     }
 
     pub(crate) fn panel(&mut self, area: Rect, radius: f64, paint: impl Into<Paint>, stroke: Stroke) {
-        self.draw(Figure::Rects(vec![area], radius), Some(paint.into()), Some(stroke));
+        self.draw(Figure::Rects { rects: vec![area], radius }, Some(paint.into()), Some(stroke));
     }
 
     pub(crate) fn circle(&mut self, center: Point, radius: f64, fill: Option<Paint>, stroke: Option<Stroke>) {
         let square = Rect::around(center, radius * 2.0, radius * 2.0);
-        self.draw(Figure::Rects(vec![square], radius), fill, stroke);
+        self.draw(Figure::Rects { rects: vec![square], radius }, fill, stroke);
     }
 
     pub(crate) fn line(&mut self, points: Vec<Point>, stroke: Stroke) {
@@ -206,7 +206,7 @@ impl<'a> Painter<'a> {
         let bounds = text_bounds(at, align, font, text);
         if !text.is_empty() {
             if self.hatched.iter().any(|area| area.contains(bounds.center())) {
-                let figure = Figure::Rects(vec![bounds.inset(-2.0, 0.0)], 3.0);
+                let figure = Figure::Rects { rects: vec![bounds.inset(-2.0, 0.0)], radius: 3.0 };
                 self.shapes.push(Shape::new(figure, Some(Color::STAGE.at(0.85)), None));
             }
             // Dimmed text stays opaque, so that it remains readable.
@@ -283,7 +283,7 @@ impl<'a> Painter<'a> {
                 let is_crossed =
                     lines.iter().flat_map(|line| line.windows(2)).any(|s| area.is_crossed_by(s[0], s[1]));
                 if is_crossed && !covers.iter().any(|cover| cover.contains(bounds.center())) {
-                    let figure = Figure::Rects(vec![area], 3.0);
+                    let figure = Figure::Rects { rects: vec![area], radius: 3.0 };
                     self.shapes.push(Shape::new(figure, Some(Color::SURFACE.into()), None));
                 }
             }

@@ -1,5 +1,6 @@
 //! A laid-out picture, and the options that shape it.
 
+use netsplit_sim::network::DirectedLink;
 use netsplit_sim::scene::Board;
 use netsplit_sim::scene::space_time::Button;
 
@@ -39,23 +40,46 @@ pub struct Options {
     pub map_share: Option<f64>,
     /// An area at the bottom right that the frontend fills itself. The board goes above it, and the map to its left.
     pub panel: Option<Rect>,
-    /// The areas of the map and the board in the previous picture of the same size. They are kept unless others
+    /// The areas in the previous picture of the same size. They are kept unless others
     /// are clearly better, so that the two do not jump around during playback.
-    pub previous_areas: Option<(Rect, Rect)>,
-    /// The areas of the map and the board in the picture that this one is compared with, which it copies.
-    pub shared_areas: Option<(Rect, Option<Rect>)>,
+    pub previous_areas: Option<Areas>,
+    /// The areas in the picture that this one is compared with, which it copies.
+    pub shared_areas: Option<Areas>,
     /// Whether the map is left blank, because the frontend draws a large cluster itself.
     pub blank_map: bool,
-    /// Nodes that the user has moved, with their centers as fractions of the map's width and height.
-    pub moved_nodes: Vec<(u32, Point)>,
-    /// Partition lines that the user has drawn, by fault index. Each is used while it separates the sides.
-    pub drawn_partitions: Vec<(usize, [Point; 2])>,
+    /// Nodes that the user has moved.
+    pub moved_nodes: Vec<MovedNode>,
+    /// Partition lines that the user has drawn. Each is used while it separates the sides.
+    pub drawn_partitions: Vec<PartitionLine>,
 }
 
 impl Options {
     pub fn new(width: f64, height: f64) -> Self {
         Self { width, height, ..Self::default() }
     }
+}
+
+/// Where a picture has its map and its board.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Areas {
+    pub map: Rect,
+    pub board: Option<Rect>,
+}
+
+/// A node that the user has moved.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct MovedNode {
+    pub node: u32,
+    /// Its place, in fractions of the map's width and height.
+    pub center: Point,
+}
+
+/// A straight line that separates the sides of a partition.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct PartitionLine {
+    /// The index of the fault.
+    pub fault: usize,
+    pub ends: [Point; 2],
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -163,13 +187,13 @@ pub struct Picture {
     /// The boxes, each before those inside it.
     pub boxes: Vec<BoxPlace>,
     /// The pairs of nodes that a line connects.
-    pub lines: Vec<(u32, u32)>,
+    pub lines: Vec<DirectedLink>,
     /// The straight pieces of those lines, each with the nodes at its line's ends. A large map has none.
     pub(crate) segments: Vec<Segment>,
     /// The nodes and labels that routes avoid. A large map has none.
     pub(crate) obstacles: Vec<Obstacle>,
-    /// The partitions that are drawn as one straight line, by fault index.
-    pub partition_lines: Vec<(usize, [Point; 2])>,
+    /// The partitions that are drawn as one straight line.
+    pub partition_lines: Vec<PartitionLine>,
     /// The straight pieces of all partitions' lines, at which messages stop.
     pub cuts: Vec<[Point; 2]>,
     /// The nodes that share a card, each with the node that has the card's place.
@@ -187,6 +211,15 @@ pub struct Picture {
 }
 
 impl Picture {
+    pub fn areas(&self) -> Areas {
+ Areas { map: self.map_area, board: self.board_area }
+}
+
+    /// Whether a line connects these nodes.
+    pub fn has_line(&self, a: u32, b: u32) -> bool {
+        self.lines.iter().any(|line| line.joins(a, b))
+    }
+
     pub fn new(snapshot: &Snapshot, options: &Options) -> Self {
         let mut picture =
             crate::compose::compose(snapshot, options, rect(0.0, 0.0, options.width, options.height));

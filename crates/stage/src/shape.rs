@@ -141,7 +141,7 @@ impl Stroke {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Figure {
     /// Rectangles that share a corner radius. A circle is a square whose radius is half its width.
-    Rects(Vec<Rect>, f64),
+    Rects { rects: Vec<Rect>, radius: f64 },
     /// Polylines. One that ends at its start is closed.
     Paths(Vec<Vec<Point>>),
     /// One line of text, in a rectangle that it must not exceed. The rectangle is as wide as the text's

@@ -1,5 +1,7 @@
 //! The input to the layout: a system's scene, and what the engine knows about its nodes and links.
 
+use netsplit_sim::time::Nanos;
+use netsplit_sim::network::DirectedLink;
 use netsplit_sim::declare::MessageKind;
 use netsplit_sim::scene::overlay::RingOverlay;
 use netsplit_sim::scene::{Chip, Machine, Note, Scene, Tone};
@@ -79,8 +81,8 @@ impl Snapshot {
     pub fn stack(&mut self, card: Actor, members: &[u32]) {
         self.stand_ins.extend(members.iter().map(|member| (*member, card.id)));
         for mut link in std::mem::take(&mut self.links) {
-            link.ends = (stand_in(&self.stand_ins, link.ends.0), stand_in(&self.stand_ins, link.ends.1));
-            if link.ends.0 != link.ends.1 && !self.links.contains(&link) {
+            link.ends = DirectedLink { from: stand_in(&self.stand_ins, link.ends.from), to: stand_in(&self.stand_ins, link.ends.to) };
+            if link.ends.from != link.ends.to && !self.links.contains(&link) {
                 self.links.push(link);
             }
         }
@@ -133,7 +135,7 @@ impl Snapshot {
         self.partitions.iter().any(|partition| partition.separates(a, b))
             || self.links.iter().any(|link| match link.state {
                 LinkState::Cut => link.joins(a, b),
-                LinkState::OneWayCut => link.ends == (a, b),
+                LinkState::OneWayCut => link.ends == DirectedLink::new(a, b),
                 _ => false,
             })
     }
@@ -267,17 +269,17 @@ impl LinkState {
     }
 }
 
-/// A link between two nodes, in either direction.
+/// A link between two nodes. Its direction matters only if it is cut one way.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
-    pub ends: (u32, u32),
+    pub ends: DirectedLink,
     pub state: LinkState,
 }
 
 impl Link {
     /// Returns whether the link connects these two nodes.
     pub fn joins(&self, a: u32, b: u32) -> bool {
-        self.ends == (a, b) || self.ends == (b, a)
+        self.ends.joins(a, b)
     }
 }
 
@@ -302,10 +304,9 @@ impl Partition {
 /// A message in a figure or a still picture.
 #[derive(Clone, Debug)]
 pub struct InFlight {
-    /// The sender and the receiver.
-    pub ends: (u32, u32),
-    /// The time at which it was first sent (ns).
-    pub sent: u64,
+    pub ends: DirectedLink,
+    /// The time at which it was first sent.
+    pub sent: Nanos,
     /// How far it has traveled, from 0 to 1.
     pub progress: f64,
     pub kind: MessageKind,

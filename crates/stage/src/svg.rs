@@ -52,7 +52,7 @@ fn write_polyline(data: &mut String, points: &[Point]) {
 pub fn path_data(figure: &Figure) -> String {
     let mut data = String::new();
     match figure {
-        Figure::Rects(areas, radius) => areas.iter().for_each(|area| write_rect(&mut data, *area, *radius)),
+        Figure::Rects { rects: areas, radius } => areas.iter().for_each(|area| write_rect(&mut data, *area, *radius)),
         Figure::Paths(paths) => paths.iter().for_each(|points| write_polyline(&mut data, points)),
         Figure::Text(..) => {}
     }
@@ -102,7 +102,7 @@ pub fn group(shapes: &[Shape], css_color: &dyn Fn(Color) -> String) -> String {
                     escape(text)
                 )
             }
-            Figure::Rects(areas, radius) if areas.len() == 1 && *radius > 0.0 => {
+            Figure::Rects { rects: areas, radius } if areas.len() == 1 && *radius > 0.0 => {
                 let Rect { x, y, width, height } = areas[0];
                 let [x, y, width, height, radius] =
                     [x, y, width, height, radius.min(width.min(height) / 2.0)].map(coordinate);

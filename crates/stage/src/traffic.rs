@@ -2,6 +2,8 @@
 
 mod selection;
 
+use netsplit_sim::time::Nanos;
+use netsplit_sim::network::DirectedLink;
 use netsplit_sim::small::Map;
 
 pub use self::selection::{Candidate, Choice, Selection};
@@ -27,19 +29,19 @@ pub struct Traffic {
 
 impl Traffic {
     /// Draws some of the `messages` for `picture`, which must have the same routes in every call. `time` is that of the
-    /// frame (ns), unless the picture is still.
+    /// frame, unless the picture is still.
     pub fn shapes(
         &mut self,
         snapshot: &Snapshot,
         picture: &Picture,
         messages: &[InFlight],
-        time: Option<u64>,
+        time: Option<Nanos>,
     ) -> Vec<Shape> {
         let spotlight = Default::default();
         let mut painter = Painter::new(snapshot, &spotlight);
         let candidate = |it: &InFlight| Candidate { ends: it.ends, sent: it.sent, is_stopped: it.is_lost };
         for choice in self.selection.choose(picture, &Vec::from_iter(messages.iter().map(candidate)), time) {
-            let message @ &InFlight { ends: (from, to), ref value, is_lost, .. } = &messages[choice.index];
+            let message @ &InFlight { ends: DirectedLink { from, to }, ref value, is_lost, .. } = &messages[choice.index];
             let Some(route) = self.routes.get_or_insert_with((from, to), || picture.route(from, to)) else {
                 continue;
             };

@@ -43,10 +43,10 @@ pub fn acked_writes(observations: &[Observation]) -> Vec<(u64, u64)> {
     let mut acked = Vec::new();
     for Observation { node, kind, .. } in observations {
         match kind {
-            ObservationKind::Invoke(operation, _) if operation.function == Function::Write => {
+            ObservationKind::Invoke { operation, .. } if operation.function == Function::Write => {
                 writes.insert((*node, operation.number), (operation.key, operation.value));
             }
-            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
+            ObservationKind::Complete { number, outcome: Outcome::Ok(_), .. } => {
                 acked.extend(writes.get(&(*node, *number)))
             }
             _ => {}
@@ -76,14 +76,14 @@ impl Summary {
         let mut started = BTreeMap::new();
         for Observation { time, node, kind, .. } in observations(sim) {
             match kind {
-                ObservationKind::Invoke(operation, _) => {
+                ObservationKind::Invoke { operation, .. } => {
                     started.entry((node, operation.number)).or_insert((operation.function, time));
                 }
-                ObservationKind::Complete(number, outcome, _) => {
+                ObservationKind::Complete { number, outcome, .. } => {
                     let (function, start) = started[&(node, number)];
                     summary.completed.push((function, outcome, time - start));
                 }
-                ObservationKind::Note(text, _) => summary.notes.push(text.id),
+                ObservationKind::Note { text, .. } => summary.notes.push(text.id),
                 ObservationKind::Violation(violation) => summary.violations.push(violation.invariant),
                 _ => {}
             }

@@ -30,8 +30,8 @@ impl ClientHistory {
     pub fn record(&mut self, observations: &[Observation]) {
         for observation in observations {
             match &observation.kind {
-                ObservationKind::Invoke(operation, _) => self.invoke(observation, operation),
-                ObservationKind::Complete(number, outcome, _) => self.complete(observation, *number, outcome),
+                ObservationKind::Invoke { operation, .. } => self.invoke(observation, operation),
+                ObservationKind::Complete { number, outcome, .. } => self.complete(observation, *number, outcome),
                 _ => {}
             }
         }

@@ -1,6 +1,6 @@
 //! Builds the [`Setup`] from which a system creates its cluster.
 
-use netsplit_parts::record::{Algorithm, Setup};
+use netsplit_parts::record::{ServerCount, NodeZone, Algorithm, Setup};
 use netsplit_parts::workload::Workload;
 use netsplit_sim::declare::{Settings, Value};
 use netsplit_sim::distribution::Distribution;
@@ -20,7 +20,7 @@ impl SetupBuilder {
     /// Starts from the algorithm's default parameters and number of servers, with seed 1, no spare servers, the
     /// default workload, and a stream (TCP-like) network with a constant latency of 1 ms.
     pub fn new(algorithm: &Algorithm) -> Self {
-        let (_min_nodes, _max_nodes, default_nodes) = algorithm.nodes;
+        let ServerCount { min: _min_nodes, max: _max_nodes, default: default_nodes } = algorithm.nodes;
         let profile = Profile::new(Distribution::Constant(MILLISECOND), Transport::Stream);
         let setup = Setup {
             seed: 1,
@@ -54,7 +54,7 @@ impl SetupBuilder {
     }
 
     /// Places nodes in zones, given as pairs of a node's name and a zone's index.
-    pub fn zones(mut self, zones: impl IntoIterator<Item = (String, u16)>) -> Self {
+    pub fn zones(mut self, zones: impl IntoIterator<Item = NodeZone>) -> Self {
         self.setup.zones = zones.into_iter().collect();
         self
     }

@@ -7,11 +7,11 @@
 use netsplit_parts::client::{Answer, ClientConfig, ClientMessage, Reply, Request, Route};
 use netsplit_parts::host::{Envelope, Hosted, Overview, hosted_cluster};
 use netsplit_parts::operations::{self, Model, Object};
-use netsplit_parts::record::{Algorithm, REPLICATION, Setup};
+use netsplit_parts::record::{ServerCount, Algorithm, REPLICATION, Setup};
 use netsplit_sim::Cluster;
 use netsplit_sim::declare::{Aspect, Kind, MessageKind, Param, Promise, Role, Shape};
 use netsplit_sim::digest::Digest;
-use netsplit_sim::history::{Cause, Function, Operation, Step};
+use netsplit_sim::history::{Conditional, Cause, Function, Operation, Step};
 use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;
@@ -100,7 +100,7 @@ impl Server {
             Function::Transfer => {
                 let (from, to) = (self.balance(operation.key), self.balance(operation.expected));
                 if from < operation.value {
-                    return Answer::Ok(Some(0));
+                    return Answer::Ok(Conditional::DECLINED);
                 }
                 if operation.key != operation.expected {
                     self.numbers.insert(operation.key, from - operation.value);
@@ -215,12 +215,12 @@ macro_rules! toy_systems {
         pub static $name: Algorithm = Algorithm {
             id: stringify!($name),
             pattern: REPLICATION,
-            nodes: (1, 9, 1),
+            nodes: ServerCount { min: 1, max: 9, default: 1 },
             params: &[BUGGY],
             operations: &[Object::$object],
             messages: &[
-                MessageKind { label: "Request", role: Role::Client, shape: Shape::Circle },
-                MessageKind { label: "Reply", role: Role::Client, shape: Shape::HollowCircle },
+                MessageKind::new("Request", Role::Client, Shape::Circle),
+                MessageKind::new("Reply", Role::Client, Shape::HollowCircle),
             ],
             promises: |_| promises($promise),
             build: |setup| Box::new(cluster(setup, $name.operations)),

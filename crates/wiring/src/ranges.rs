@@ -33,19 +33,24 @@ pub const MAX_TIMEOUT: u64 = 3600 * 1_000_000_000;
 /// The longest time to live (ns).
 pub const MAX_TTL: u64 = 86_400 * 1_000_000_000;
 
-/// The minimum, maximum and default number of a system's nodes.
-pub type Nodes = (u32, u32, u32);
+/// The numbers of servers that a system can have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ServerCount {
+    pub min: u32,
+    pub max: u32,
+    pub default: u32,
+}
 
 /// The PostgreSQL or MySQL servers.
-pub const SINGLE_LEADER_NODES: Nodes = (1, 15, 3);
+pub const SINGLE_LEADER_NODES: ServerCount = ServerCount { min: 1, max: 15, default: 3 };
 /// The members of a MongoDB replica set.
-pub const MONGODB_NODES: Nodes = (1, 7, 3);
-pub const CASSANDRA_NODES: Nodes = (3, 50, 6);
+pub const MONGODB_NODES: ServerCount = ServerCount { min: 1, max: 7, default: 3 };
+pub const CASSANDRA_NODES: ServerCount = ServerCount { min: 3, max: 50, default: 6 };
 /// The DynamoDB storage nodes.
-pub const DYNAMODB_NODES: Nodes = (3, 18, 3);
+pub const DYNAMODB_NODES: ServerCount = ServerCount { min: 3, max: 18, default: 3 };
 /// The etcd members.
-pub const ETCD_NODES: Nodes = (1, 9, 3);
+pub const ETCD_NODES: ServerCount = ServerCount { min: 1, max: 9, default: 3 };
 /// The Kafka brokers.
-pub const KAFKA_NODES: Nodes = (1, 30, 3);
+pub const KAFKA_NODES: ServerCount = ServerCount { min: 1, max: 30, default: 3 };
 /// The RabbitMQ brokers.
-pub const RABBITMQ_NODES: Nodes = (1, 9, 3);
+pub const RABBITMQ_NODES: ServerCount = ServerCount { min: 1, max: 9, default: 3 };

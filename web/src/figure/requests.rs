@@ -61,7 +61,7 @@ fn answer(figures: &mut Map<u64, OpenFigure>, request: &Value) -> Value {
             return Value::Null;
         }
         "press" => Some(Input::Press(index("button"))),
-        "choose" => Some(Input::Choose(index("control"), index("option"))),
+        "choose" => Some(Input::Choose { control: index("control"), option: index("option") }),
         "click" => Some(Input::Click(index("node") as u32)),
         "start-over" => Some(Input::StartOver),
         _ => None,

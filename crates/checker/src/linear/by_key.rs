@@ -1,6 +1,7 @@
 //! Splits a history into the operations on each key.
 
 use super::ops::{End, Ops};
+use crate::CasResult;
 use crate::history::{Call, Event, Outcome, Record};
 use crate::model::Action;
 use crate::table::IntTable;
@@ -107,7 +108,7 @@ impl RegisterBuilder {
                     self.ops.done(op, position, Action::Read(seen));
                 }
                 // The comparison failed. The paired `Differs` operation has the next index.
-                Action::Cas(old, _) if *result == Some(0) => {
+                Action::Cas(old, _) if CasResult::decode(*result) == CasResult::Mismatch => {
                     self.ops.failed(op, position);
                     self.ops.done(op + 1, position, Action::CasMismatch(old));
                 }

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use clap::Args;
-use netsplit_lab::batch::compare::{self, MetricComparison, Pair, SettingDifference};
+use netsplit_lab::batch::compare::{PerRun, self, MetricComparison, Pair, SettingDifference};
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::present::design::extend_report;
@@ -52,11 +52,8 @@ impl CompareArgs {
                 let scenario = Scenario { branches: Vec::new(), compare: None, ..self.load(source)? };
                 Experiment::open(&scenario).map_err(|problems| Failure::invalid_scenario(source, &problems))
             };
-            let titles = (self.scenario.clone(), other.clone());
-            return Ok((
-                Pair { a: open(&self.scenario)?, b: open(other)?, titles: titles.clone() },
-                titles.into(),
-            ));
+            let titles = PerRun { a: self.scenario.clone(), b: other.clone() };
+            return Ok((Pair { a: open(&self.scenario)?, b: open(other)?, titles: titles.clone() }, [titles.a, titles.b]));
         }
         let mut scenario = self.load(&self.scenario)?;
         if let Some(algorithm) = &self.with {
@@ -85,7 +82,7 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
     let missed_faults = pair.comparison().missed_faults();
     notes.extend(missed_faults.iter().flatten().cloned());
     let has_missed_fault = missed_faults.map(|missed| missed.is_some());
-    let (title_a, title_b) = &pair.titles;
+    let PerRun { a: title_a, b: title_b } = &pair.titles;
     let metrics = pair.comparison().rows();
     let divergence = pair.comparison().divergence();
     let verdicts = pair.comparison().verdicts();
@@ -228,5 +225,5 @@ fn describe_runs(scenario: &Scenario, pair: &Pair) -> [String; 2] {
         if facts.is_empty() { "the scenario as it is".to_owned() } else { facts.join(", ") }
     };
     let branch = compare.branch.as_ref().map(|name| format!("the branch \"{name}\""));
-    [describe(&pair.a, &pair.titles.0, "A", None), describe(&pair.b, &pair.titles.1, "B", branch)]
+    [describe(&pair.a, &pair.titles.a, "A", None), describe(&pair.b, &pair.titles.b, "B", branch)]
 }

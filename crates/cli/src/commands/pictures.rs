@@ -6,8 +6,8 @@ use clap::Args;
 use clap::builder::PossibleValuesParser;
 use netsplit_lab::i18n::numbers::format_time;
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::stage::describe_board;
-use netsplit_lab::teach::story::{STAGE_SIZES, Still, representative_still, stills};
+use netsplit_lab::stage::{Size, describe_board};
+use netsplit_lab::teach::story::{StageSize, STAGE_SIZES, Still, representative_still, stills};
 
 use crate::args::{Overrides, ScenarioArg};
 use crate::output_file::OutputFolder;
@@ -23,7 +23,7 @@ pub(crate) struct PicturesArgs {
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// The screen size to draw for. Every size is checked.
-    #[arg(long, default_value = STAGE_SIZES[0].0, value_parser = PossibleValuesParser::new(STAGE_SIZES.map(|size| size.0)))]
+    #[arg(long, default_value = STAGE_SIZES[0].name, value_parser = PossibleValuesParser::new(STAGE_SIZES.map(|size| size.name)))]
     size: String,
     /// Also print each picture as text, with the ids that a moment can use as subjects.
     #[arg(long)]
@@ -56,8 +56,8 @@ fn draw_story(
     prefix: &str,
     folder: Option<&OutputFolder<'_>>,
 ) -> Result<usize, Failure> {
-    let (_, width, height) =
-        STAGE_SIZES.into_iter().find(|size| size.0 == args.size).unwrap_or(STAGE_SIZES[0]);
+    let StageSize { width, height, .. } =
+        STAGE_SIZES.into_iter().find(|size| size.name == args.size).unwrap_or(STAGE_SIZES[0]);
     let mut labels: Vec<&str> = scenario.moments.iter().map(|moment| moment.label.as_str()).collect();
     let stills = if labels.is_empty() {
         labels.push(&scenario.title);
@@ -84,7 +84,7 @@ fn draw_story(
         }
         output::print_line(&lines.join("\n       "))?;
         if let (Some(folder), Some(still)) = (folder, still) {
-            folder.file(&format!("{name}.svg"))?.write(still.svg((width, height), &scenario.title))?;
+            folder.file(&format!("{name}.svg"))?.write(still.svg(Size { width, height }, &scenario.title))?;
         }
     }
     Ok(problem_count)

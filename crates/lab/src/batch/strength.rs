@@ -8,7 +8,7 @@ use netsplit_scenario::{Duration, Fault, Params, Target};
 use netsplit_sim::core::Core;
 use netsplit_sim::declare::Value;
 use netsplit_sim::fault::{self, Entry, FaultKind, FaultType};
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::trace::{Kind, Record};
 
 use crate::catalog::params::value_to_json;
@@ -16,8 +16,8 @@ use crate::run::experiment::Experiment;
 use crate::run::timeline::entry::Origin;
 use crate::run::timeline::resolve::resolver;
 
-/// A trial ends after this time (ns) or after [`TRIAL_EVENTS`], so that a menu opens at once.
-const TRIAL_TIME: u64 = 5 * SECOND;
+/// A trial ends after this time or after [`TRIAL_EVENTS`], so that a menu opens at once.
+const TRIAL_TIME: Nanos = 5 * SECOND;
 const TRIAL_EVENTS: u64 = 15_000;
 /// A drift of 10%. It changes every timer by the same share, so it suits a run of any pace.
 const DRIFT_PPM: f64 = 100_000.0;
@@ -87,8 +87,8 @@ fn mean_delay(experiment: &Experiment, fault: &Fault) -> Option<f64> {
     (count > 0).then(|| total / count as f64)
 }
 
-/// Returns what a fault has affected, as pairs of a number of jobs or messages and their total delay (ns).
-fn delays(core: &Core, fault: &fault::Fault) -> Vec<(u64, f64)> {
+/// Returns what a fault has affected, as pairs of a number of jobs or messages and their total delay.
+fn delays(core: &Core, fault: &fault::Fault) -> Vec<(Nanos, f64)> {
     let (from, to) = (core.selected(&fault.from), core.selected(&fault.to));
     if let FaultKind::Slow(_) = fault.kind {
         return from.iter().map(|node| core.slowed_work(*node)).map(|work| (work.jobs, work.delay)).collect();

@@ -1,6 +1,7 @@
 //! Warnings about settings that are valid but probably unintended, such as a timeout shorter than a round
 //! trip.
 
+use netsplit_protocols::parts::record::ServerCount;
 use netsplit_protocols::registry;
 use netsplit_scenario::{Mode, Scenario};
 use netsplit_sim::declare::Layout;
@@ -63,7 +64,7 @@ pub fn advice(scenario: &Scenario) -> Vec<Advice> {
     }
     // Overload. Closed-loop clients wait for each response, so `rate` does not apply to them.
     if has_param("service") && has_param("workers") && workload.mode != Mode::Closed {
-        let (_, _, default_nodes) = algorithm.nodes;
+        let ServerCount { default: default_nodes, .. } = algorithm.nodes;
         let nodes = f64::from(scenario.system.nodes.unwrap_or(default_nodes));
         let total_workers = nodes * settings.int("workers").max(1) as f64;
         let fan_out = if has_param("fan_out") { settings.int("fan_out").max(1) as f64 } else { 1.0 };

@@ -11,7 +11,7 @@ use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::aliases::Alias;
 use netsplit_protocols::operations::Object;
 use netsplit_protocols::parts::capabilities::Capabilities;
-use netsplit_protocols::registry::{self, Algorithm, IndexEntry, Preset, PresetValue};
+use netsplit_protocols::registry::{ProductName, ServerCount, FormerMessage, self, Algorithm, IndexEntry, Preset, PresetValue};
 use netsplit_protocols::systems::maelstrom;
 use netsplit_scenario::catalogue::{
     ActionDecl, AlgorithmDecl, Catalogue, FaultDecl, NodeCount, NodeUse, OPERATIONS, ParamDecl, ParamKind,
@@ -137,14 +137,14 @@ fn server_names(
 }
 
 pub(super) fn declare_algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
-    let (min, max, default) = algorithm.nodes;
+    let ServerCount { min, max, default } = algorithm.nodes;
     let capabilities = registry::capabilities(algorithm.pattern.id, algorithm.id);
     AlgorithmDecl {
         id: algorithm.id.to_owned(),
         label: labels::system_name(algorithm),
         summary: labels::system_summary(algorithm),
         // The id of the algorithm that supersedes this one, if any.
-        superseded_by: (!algorithm.superseded_by.is_empty()).then(|| algorithm.superseded_by.to_owned()),
+        superseded_by: algorithm.superseded_by.map(str::to_owned),
         semantics: algorithm.semantics,
         nodes: NodeCount { min, max, default },
         transport: default_transport(algorithm),
@@ -163,7 +163,7 @@ pub(super) fn declare_algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
             .collect(),
         messages: message_labels(algorithm).into_iter().map(str::to_owned).collect(),
         // The old names of message kinds, which documents may still use.
-        former: algorithm.former.iter().map(|(old_name, _)| (*old_name).to_owned()).collect(),
+        former: algorithm.former.iter().map(|FormerMessage { name: old_name, .. }| (*old_name).to_owned()).collect(),
         actions: algorithm
             .actions
             .iter()
@@ -192,9 +192,9 @@ pub(super) fn declare_algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
 
 /// The real products that an algorithm models, and their names for its parameters.
 pub(super) fn product_names(algorithm: &Algorithm) -> ProductNames {
-    let product = |(name, preset): &(&str, &str)| ProductDecl {
-        name: (*name).to_owned(),
-        preset: (*preset).to_owned(),
+    let product = |product: &ProductName| ProductDecl {
+        name: product.name.to_owned(),
+preset: product.preset.unwrap_or_default().to_owned(),
     };
     let alias = |alias: &Alias| AliasDecl {
         name: alias.name.to_owned(),

@@ -5,6 +5,7 @@ use netsplit_protocols::registry::{self, Algorithm, Hues};
 use netsplit_scenario::{
     Action, Distribution, Duration, Mode, Scenario, Transport, design, from_value, to_value,
 };
+use netsplit_sim::time::Nanos;
 use netsplit_sim::network;
 
 use crate::catalog::action_params::params_of;
@@ -88,8 +89,8 @@ pub(crate) fn with_start_fields(scenario: Scenario, prefix: &str) -> Scenario {
     from_value(&document).unwrap_or(scenario)
 }
 
-/// The mean time between the steps of a system that takes minutes for each (ns), or 0 for any other system.
-pub fn step_interval(scenario: &Scenario) -> u64 {
+/// The mean time between the steps of a system that takes minutes for each, or 0 for any other system.
+pub fn step_interval(scenario: &Scenario) -> Nanos {
     let system = &scenario.system;
     let Some(param) = capabilities_of(scenario).step_interval_param else { return 0 };
     let algorithm = registry::find(&system.pattern, &system.algorithm);

@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use netsplit_protocols::registry::{self, Algorithm};
+use netsplit_protocols::registry::{ServerCount, self, Algorithm};
 use netsplit_protocols::systems::design::params::{EndpointConfig, PrimaryConfig, StepConfig, StoreConfig};
 use netsplit_protocols::systems::design::{DESIGN, PART_KINDS, PURGE, PartKind};
 use netsplit_scenario::LazyAlgorithm;
@@ -33,7 +33,7 @@ pub fn designs() -> &'static DesignCatalog {
 fn declare_kind(kind: &PartKind) -> PartDecl {
     let (category, id) = (kind.category, kind.category.id());
     let label = text::translate(&format!("design-kind-{}", id.replace('_', "-")), &[]);
-    let (min, max, default) = kind.nodes;
+    let ServerCount { min, max, default } = kind.nodes;
     let mut decl = declare_algorithm(&DESIGN);
     let can_purge = matches!(category, Category::Cache | Category::Cdn);
     decl.actions.retain(|action| can_purge && action.kind == PURGE);

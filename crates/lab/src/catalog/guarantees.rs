@@ -10,6 +10,7 @@ use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_sim::declare::{Kind, Param, Promise, Settings, Value};
 use netsplit_sim::{draw, small};
 use serde::Serialize;
+use serde_tuple::Serialize_tuple;
 
 use crate::catalog::params::value_to_json;
 use crate::i18n::{labels, text};
@@ -34,11 +35,19 @@ pub struct Guarantee {
     pub is_constant: bool,
     /// Whether configurations outside of `settings` are known to give it too, as with a rule such as R + W > N.
     pub has_alternatives: bool,
-    /// Settings that are sufficient if the others keep their defaults. Each is a parameter's id and a condition in
-    /// English, such as `=all` or ` ≥ 2`.
-    pub settings: Vec<(&'static str, String)>,
+    /// Settings that are sufficient if the others keep their defaults.
+    pub settings: Vec<SettingCondition>,
     /// The translated assumptions about faults.
     pub assumptions: Vec<String>,
+}
+
+/// What a guarantee needs of one parameter.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize_tuple)]
+pub struct SettingCondition {
+    /// The parameter's id.
+    pub param: &'static str,
+    /// The condition in English, such as `=all`.
+    pub condition: String,
 }
 
 /// Returns the guarantees of an algorithm, or nothing if it is unknown.
@@ -56,7 +65,7 @@ pub fn guarantees(pattern: &str, algorithm: &str) -> Vec<Guarantee> {
         for (promise, point) in listed {
             let limits = if promise.promised { space.limits(promise, point) } else { Vec::new() };
             let setting = |(index, ranges): &Limit| {
-                (space.axes[*index].param.id, space.axes[*index].describe(algorithm, ranges))
+                SettingCondition { param: space.axes[*index].param.id, condition: space.axes[*index].describe(algorithm, ranges) }
             };
             let mut assumptions: Vec<String> =
                 promise.assuming.iter().copied().map(text::condition_name).collect();
@@ -95,9 +104,9 @@ impl Axis {
         let (default, min, max) = match param.kind {
             Kind::Bool(default) => (i64::from(default), 0, 1),
             Kind::Choice(options) => (0, 0, options.len() as i64 - 1),
-            Kind::Int(default, min, max) => (default, min, max),
-            Kind::Duration(default, min, max) => (default as i64, min as i64, max as i64),
-            Kind::Real(..) | Kind::Distribution(..) => return None,
+            Kind::Int { default, min, max } => (default, min, max),
+            Kind::Duration { default, min, max } => (default as i64, min as i64, max as i64),
+            Kind::Real { .. } | Kind::Distribution { .. } => return None,
         };
         Some(Self { param, default, min, max })
     }
@@ -105,14 +114,14 @@ impl Axis {
     fn value(&self, number: i64) -> Value {
         match self.param.kind {
             Kind::Bool(_) => Value::Bool(number == 1),
-            Kind::Choice(options) => Value::Choice(options[number as usize].0),
-            Kind::Duration(..) => Value::Duration(number as u64),
+            Kind::Choice(options) => Value::Choice(options[number as usize]),
+            Kind::Duration { .. } => Value::Duration(number as u64),
             _ => Value::Int(number),
         }
     }
 
     fn is_numeric(&self) -> bool {
-        matches!(self.param.kind, Kind::Int(..) | Kind::Duration(..))
+        matches!(self.param.kind, Kind::Int { .. } | Kind::Duration { .. })
     }
 
     /// Returns the values that stand for a range: both ends of a number's, and all of a choice's.
@@ -140,7 +149,7 @@ impl Axis {
         }
         let zero = labels::param_zero(algorithm, self.param.id);
         // A strict bound on a duration is one nanosecond away from a round number.
-        let is_strict = |bound: i64| matches!(self.param.kind, Kind::Duration(..)) && bound % 1000 != 0;
+        let is_strict = |bound: i64| matches!(self.param.kind, Kind::Duration { .. }) && bound % 1000 != 0;
         let describe = |range: &RangeInclusive<i64>| match (*range.start(), *range.end()) {
             (0, 0) if zero.is_some() => format!("={} ({})", text(0), zero.as_deref().unwrap_or_default()),
             (low, high) if low == high => format!("={}", text(low)),

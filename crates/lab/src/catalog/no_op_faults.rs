@@ -62,7 +62,7 @@ pub fn check_membership_changes(algorithm: &AlgorithmDecl) -> Result<(), String>
     // Algorithms that share their messages can also share this one.
     let shared = || {
         text::lookup(&message_id(
-            registry::index().find(|entry| entry.id == algorithm.id)?.record().message_prefix,
+            registry::index().find(|entry| entry.id == algorithm.id)?.record().message_prefix?,
         ))
     };
     let id = message_id(&algorithm.id);

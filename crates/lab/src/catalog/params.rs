@@ -3,34 +3,35 @@
 
 use netsplit_scenario::catalogue::{Control, ParamDecl, ParamKind};
 use netsplit_scenario::{Distribution, Duration, ParamValue, to_value};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::{Kind, Param, Settings, Value};
-use netsplit_sim::distribution::Distribution as SimDistribution;
+use netsplit_sim::distribution::{MixtureComponent, Distribution as SimDistribution};
 use serde_json::Value as Json;
 
 /// Converts a parameter to its catalog form, with untranslated texts and a suitable input control.
 pub(super) fn declare_param(param: &Param) -> ParamDecl {
     let (kind, default, control) = match param.kind {
         Kind::Bool(default) => (ParamKind::Bool, Json::from(default), Control::Switch),
-        Kind::Int(default, min, max) => {
+        Kind::Int { default, min, max } => {
             let control = if max - min <= 200 { Control::Slider { log: false } } else { Control::Number };
             (ParamKind::Int { min, max }, Json::from(default), control)
         }
-        Kind::Real(default, min, max) => {
+        Kind::Real { default, min, max } => {
             let log = min > 0.0 && max / min > 1000.0;
             (ParamKind::Real { min, max }, Json::from(default), Control::Slider { log })
         }
-        Kind::Duration(default, min, max) => (
+        Kind::Duration { default, min, max } => (
             ParamKind::Duration { min: Duration(min), max: Duration(max) },
             to_value(&Duration(default)),
             Control::Slider { log: true },
         ),
         Kind::Choice(options) => {
-            let owned = options.iter().map(|(id, label)| ((*id).to_owned(), (*label).to_owned())).collect();
+            let owned = options.iter().map(|id| ((*id).to_owned(), String::new())).collect();
             let control = if options.len() <= 3 { Control::Segmented } else { Control::Select };
-            let default = options.first().map_or("", |(id, _)| *id);
+            let default = options.first().copied().unwrap_or_default();
             (ParamKind::Choice { options: owned }, Json::from(default), control)
         }
-        Kind::Distribution(default, max) => {
+        Kind::Distribution { default, max } => {
             let default = distribution_to_json(&default.distribution());
             (ParamKind::Distribution { max: Duration(max) }, default, Control::Distribution)
         }
@@ -80,15 +81,15 @@ pub(crate) fn resolve_settings(params: &[Param], layers: &[&netsplit_scenario::P
 fn to_sim_value(param: &Param, parsed: ParamValue) -> Option<Value> {
     Some(match (parsed, param.kind) {
         (ParamValue::Bool(value), Kind::Bool(_)) => Value::Bool(value),
-        (ParamValue::Int(value), Kind::Int(_, min, max)) => Value::Int(value.clamp(min, max)),
-        (ParamValue::Real(value), Kind::Real(_, min, max)) => Value::Real(value.clamp(min, max)),
-        (ParamValue::Duration(value), Kind::Duration(_, min, max)) => {
+        (ParamValue::Int(value), Kind::Int { min, max, .. }) => Value::Int(value.clamp(min, max)),
+        (ParamValue::Real(value), Kind::Real { min, max, .. }) => Value::Real(value.clamp(min, max)),
+        (ParamValue::Duration(value), Kind::Duration { min, max, .. }) => {
             Value::Duration(value.0.clamp(min, max))
         }
         (ParamValue::Text(text), Kind::Choice(options)) => {
-            Value::Choice(options.iter().find(|(id, _)| *id == text)?.0)
+            Value::Choice(options.iter().find(|id| **id == text)?)
         }
-        (ParamValue::Distribution(distribution), Kind::Distribution(..)) => {
+        (ParamValue::Distribution(distribution), Kind::Distribution { .. }) => {
             Value::Distribution(to_sim_distribution(&distribution))
         }
         _ => return None,
@@ -123,7 +124,7 @@ pub(crate) fn to_sim_distribution(distribution: &Distribution) -> SimDistributio
         Distribution::Exponential { mean } => SimDistribution::Exponential { mean: mean.0 },
         Distribution::Pareto { scale, shape } => SimDistribution::Pareto { scale: scale.0, shape: *shape },
         Distribution::Mixture { parts } => SimDistribution::Mixture(
-            parts.iter().map(|part| (part.weight, to_sim_distribution(&part.of))).collect(),
+            parts.iter().map(|part| MixtureComponent { weight: part.weight, distribution: to_sim_distribution(&part.of) }).collect(),
         ),
         Distribution::Empirical { quantiles } => {
             SimDistribution::Empirical(quantiles.iter().map(|quantile| quantile.0).collect())
@@ -131,9 +132,9 @@ pub(crate) fn to_sim_distribution(distribution: &Distribution) -> SimDistributio
     }
 }
 
-/// Returns 1,000 durations (ns) that represent a distribution, taken at equal steps of probability and
+/// Returns 1,000 durations that represent a distribution, taken at equal steps of probability and
 /// sorted in ascending order.
-pub fn quantiles(distribution: &Distribution) -> Vec<u64> {
+pub fn quantiles(distribution: &Distribution) -> Vec<Nanos> {
     const STEPS: u64 = 1000;
     let distribution = to_sim_distribution(distribution);
     // The midpoint of each of `STEPS` equal parts of the `u64` range.

@@ -35,12 +35,12 @@ mod tests {
         let pick = |choices: [i64; 3]| choices[(random % 3) as usize];
         match param.kind {
             Kind::Bool(_) => Value::Bool(random & 1 == 1),
-            Kind::Choice(options) => Value::Choice(options[(random % options.len() as u64) as usize].0),
-            Kind::Int(default, min, max) => Value::Int(pick([default, min, max])),
-            Kind::Duration(default, min, max) => {
+            Kind::Choice(options) => Value::Choice(options[(random % options.len() as u64) as usize]),
+            Kind::Int { default, min, max } => Value::Int(pick([default, min, max])),
+            Kind::Duration { default, min, max } => {
                 Value::Duration(pick([default as i64, min as i64, max as i64]) as u64)
             }
-            Kind::Real(..) | Kind::Distribution(..) => param.kind.default(),
+            Kind::Real { .. } | Kind::Distribution { .. } => param.kind.default(),
         }
     }
 

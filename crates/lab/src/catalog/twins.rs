@@ -1,6 +1,6 @@
 //! Describes the `byzantine` fault, and how many Byzantine servers a system tolerates.
 
-use netsplit_protocols::registry::{self, Algorithm};
+use netsplit_protocols::registry::{ServerCount, self, Algorithm};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::catalogue::{FaultDecl, TargetKind};
 use netsplit_scenario::twins::BYZANTINE;
@@ -27,7 +27,7 @@ pub(crate) fn tolerated(scenario: &Scenario) -> usize {
     let system = &scenario.system;
     let Some(algorithm) = registry::find(&system.pattern, &system.algorithm) else { return 0 };
     let settings = resolve_settings(algorithm.params, &[&system.params]);
-    let (.., default_nodes) = algorithm.nodes;
+    let ServerCount { default: default_nodes, .. } = algorithm.nodes;
     let nodes = system.nodes.unwrap_or(default_nodes);
     (registry::fault_model(algorithm).tolerated_byzantine)(&settings, nodes) as usize
 }
@@ -39,7 +39,7 @@ pub(crate) fn assumption(scenario: &Scenario) -> String {
 
 /// Like [`assumption`], for a cluster of any size. Returns `None` if the system allows no twins.
 pub(super) fn general_assumption(algorithm: &Algorithm) -> Option<String> {
-    let (settings, (min, max, _)) = (Settings::defaults(algorithm.params), algorithm.nodes);
+    let (settings, ServerCount { min, max, .. }) = (Settings::defaults(algorithm.params), algorithm.nodes);
     let tolerated = |nodes: u32| (registry::fault_model(algorithm).tolerated_byzantine)(&settings, nodes);
     let smallest_cluster =
         |count: u32| Some((min..=max).find(|nodes| tolerated(*nodes) >= count)?.to_string());

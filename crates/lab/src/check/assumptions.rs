@@ -7,6 +7,7 @@
 
 use netsplit_checker::{Call, Event};
 use netsplit_protocols::parts::common_params::sync_time;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Condition, Promise};
 use netsplit_sim::fault::{FaultKind, FaultType};
@@ -72,8 +73,8 @@ fn exceeds_delay_bound(experiment: &Experiment, link: &Profile) -> bool {
     round_trip_bound > 0 && longest_delay(link) > round_trip_bound / 2
 }
 
-/// The one-way delay (ns) of the slowest messages on a link.
-pub(super) fn longest_delay(link: &Profile) -> u64 {
+/// The one-way delay of the slowest messages on a link.
+pub(super) fn longest_delay(link: &Profile) -> Nanos {
     let reorders_messages = link.transport == Transport::Datagram && link.reorder > 0.0;
     let reorder_delay = if reorders_messages { link.reorder_by } else { 0 };
     link.latency.sample(P999_DRAW).saturating_add(reorder_delay)
@@ -92,9 +93,9 @@ pub(crate) fn is_too_slow_or_lossy(experiment: &Experiment, promise: &Promise) -
     })
 }
 
-/// The time (ns) from which a setting makes a backend return errors, if the promise needs working
+/// The time from which a setting makes a backend return errors, if the promise needs working
 /// backends.
-pub(crate) fn backend_fails_from(experiment: &Experiment, promise: &Promise) -> Option<u64> {
+pub(crate) fn backend_fails_from(experiment: &Experiment, promise: &Promise) -> Option<Nanos> {
     let (instance, errors_from) = (experiment.instance(), fault_model(experiment).errors_from?);
     // `OthersCarry` assumes that the remaining backends can carry the whole load.
     let needs_backends =
@@ -135,8 +136,8 @@ fn lost_no_writes(experiment: &Experiment, crash: &Disruption, roles: Roles) -> 
     precedes_data || crash.victims(experiment, roles).iter().all(|node| lost_on(node) == Some(0))
 }
 
-/// The time (ns) of the first message that a fault on links has cut off or lost, or its start if that is unknown.
-fn blocks_messages_from(experiment: &Experiment, span: &FaultSpan) -> Option<u64> {
+/// The time of the first message that a fault on links has cut off or lost, or its start if that is unknown.
+fn blocks_messages_from(experiment: &Experiment, span: &FaultSpan) -> Option<Nanos> {
     let (recorder, fault) = (&experiment.recorder, &span.fault);
     // A cut also blocks resets, which the engine does not send as messages. They follow a crash, a restart, or a
     // message to a dead process, which passes the cut only if that is one-way.
@@ -151,13 +152,13 @@ fn blocks_messages_from(experiment: &Experiment, span: &FaultSpan) -> Option<u64
     recorder.first_blocked_times.iter().copied().find(|time| (fault.at..=span.end).contains(time))
 }
 
-/// The time (ns) from which a disruption breaks a condition about the nodes with these roles, if it does.
+/// The time from which a disruption breaks a condition about the nodes with these roles, if it does.
 fn breaks_from(
     experiment: &Experiment,
     disruption: &Disruption,
     condition: Condition,
     roles: Roles,
-) -> Option<u64> {
+) -> Option<Nanos> {
     let span = &disruption.span;
     if disruption.is_orderly || !condition.is_broken_by(disruption.kind) {
         return None;
@@ -196,8 +197,8 @@ pub(crate) fn fault_breaks(experiment: &Experiment, fault: &FaultBlock, conditio
     disruptions.any(|disruption| conditions.iter().any(|condition| breaks(&disruption, *condition)))
 }
 
-/// Whether one of the conditions was broken at or before `time` (ns).
-pub(crate) fn is_broken_at(experiment: &Experiment, conditions: &[Condition], time: u64) -> bool {
+/// Whether one of the conditions was broken at or before `time`.
+pub(crate) fn is_broken_at(experiment: &Experiment, conditions: &[Condition], time: Nanos) -> bool {
     broken_since(experiment, conditions).is_some_and(|since| since <= time)
 }
 
@@ -219,16 +220,16 @@ pub(crate) fn describe_unmet_assumption(experiment: &Experiment, result: &CheckR
     Some(translate("judged-unmet", &[("condition", name), ("time", format_time(since))]))
 }
 
-/// The time (ns) from which a safety promise with these conditions is excused, by one of them or by Byzantine servers.
-pub(crate) fn broken_since(experiment: &Experiment, conditions: &[Condition]) -> Option<u64> {
+/// The time from which a safety promise with these conditions is excused, by one of them or by Byzantine servers.
+pub(crate) fn broken_since(experiment: &Experiment, conditions: &[Condition]) -> Option<Nanos> {
     [conditions_broken_since(experiment, conditions), byzantine::exceeded_since(experiment)]
         .into_iter()
         .flatten()
         .min()
 }
 
-/// The time (ns) at which a fault, an action or the network itself first breaks one of a safety promise's conditions.
-pub(crate) fn conditions_broken_since(experiment: &Experiment, conditions: &[Condition]) -> Option<u64> {
+/// The time at which a fault, an action or the network itself first breaks one of a safety promise's conditions.
+pub(crate) fn conditions_broken_since(experiment: &Experiment, conditions: &[Condition]) -> Option<Nanos> {
     if is_broken_by_network(experiment, conditions) {
         return Some(0);
     }

@@ -1,7 +1,9 @@
 //! [`Checks`]: the questions that a frontend can ask about a run's correctness.
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::Condition;
 
+use crate::run::marks::EventMark;
 use crate::check::assumptions::broken_since;
 use crate::check::consistency::Consistency;
 use crate::check::explain::context::{WitnessContext, witness_context};
@@ -48,18 +50,18 @@ impl Checks<'_> {
         check_all(self.experiment, step_budget)
     }
 
-    /// The time (ns) at which the run first breaks one of a safety promise's conditions. It can be after the cursor.
-    pub fn assumptions_broken_since(&self, conditions: &[Condition]) -> Option<u64> {
+    /// The time at which the run first breaks one of a safety promise's conditions. It can be after the cursor.
+    pub fn assumptions_broken_since(&self, conditions: &[Condition]) -> Option<Nanos> {
         broken_since(self.experiment, conditions)
     }
 
-    /// The assumption that the system's watch checks, if the run has broken it by `time` (ns).
-    pub fn unmet_watched_assumption(&self, time: u64) -> Option<String> {
+    /// The assumption that the system's watch checks, if the run has broken it by `time`.
+    pub fn unmet_watched_assumption(&self, time: Nanos) -> Option<String> {
         watched::unmet_by(self.experiment, time).map(|(_, name)| name)
     }
 
-    /// The assumption about Byzantine servers, such as "no server is Byzantine", if the run has broken it by `time` (ns).
-    pub fn unmet_byzantine_assumption(&self, time: u64) -> Option<String> {
+    /// The assumption about Byzantine servers, such as "no server is Byzantine", if the run has broken it by `time`.
+    pub fn unmet_byzantine_assumption(&self, time: Nanos) -> Option<String> {
         byzantine::unmet_by(self.experiment, time).map(|(_, name)| name)
     }
 
@@ -104,9 +106,9 @@ impl Checks<'_> {
         grader(self.experiment).consistency(self.experiment)
     }
 
-    /// The consistency violations up to the frontier, as `(event number, time in ns)`.
-    pub fn violations(&self) -> Vec<(u64, u64)> {
-        self.checker().violations().iter().map(|mark| (mark.event, mark.time)).collect()
+    /// The consistency violations up to the frontier.
+    pub fn violations(&self) -> Vec<EventMark> {
+        self.checker().violations().iter().map(|mark| EventMark { event: mark.event, time: mark.time }).collect()
     }
 
     /// The grade of each violation, in the order of [`Self::violations`].
@@ -156,9 +158,9 @@ impl Checks<'_> {
             .collect()
     }
 
-    /// When each invariant violation occurred, as `(event number, time in ns)`.
-    pub fn invariant_violation_marks(&self) -> Vec<(u64, u64)> {
-        self.invariant_records().iter().map(|record| (record.event, record.time)).collect()
+    /// When each invariant violation occurred.
+    pub fn invariant_violation_marks(&self) -> Vec<EventMark> {
+        self.invariant_records().iter().map(|record| EventMark { event: record.event, time: record.time }).collect()
     }
 
     /// The grade of each invariant violation.

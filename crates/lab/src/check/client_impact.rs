@@ -5,14 +5,16 @@
 //! The *cursor* is the run's current position. The fields of the public structs are JSON keys, so their names
 //! are fixed: *asked* means sent, and *answered* means succeeded.
 
-use netsplit_checker::{Call, Cause, Event, Outcome};
+use netsplit_checker::{CasResult, Call, Cause, Event, Outcome};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
 use serde::Serialize;
 
+use crate::run::experiment::statistics::OperationCounts;
+use crate::run::marks::{EventMark, Period};
 use crate::check::failures;
 use crate::check::liveness::find_stalls;
 use crate::check::models::ModelChecker;
-use crate::check::period::Period;
 use crate::i18n::numbers::format_decimal;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
@@ -28,11 +30,11 @@ const MAX_PLOTTED_WAITS: usize = 160;
 /// How long one request waited.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct RequestWait {
-    /// The time at which the client sent the request (ns).
-    pub at: u64,
-    /// The time until the request ended, or until the cursor if it is still pending (ns).
+    /// The time at which the client sent the request.
+    pub at: Nanos,
+    /// The time until the request ended, or until the cursor if it is still pending.
     #[serde(rename = "lasted")]
-    pub duration: u64,
+    pub duration: Nanos,
     #[serde(rename = "answered")]
     pub succeeded: bool,
 }
@@ -48,24 +50,24 @@ impl RequestWait {
 pub struct ClientImpact {
     /// A summary in one or two sentences.
     pub sentence: String,
-    /// The start of the period (ns).
-    pub from: u64,
-    /// The end of the period (ns).
-    pub to: u64,
+    /// The start of the period.
+    pub from: Nanos,
+    /// The end of the period.
+    pub to: Nanos,
     /// The number of requests in the whole run, excluding the warm-up and requests that have only just begun.
     #[serde(rename = "asked")]
     pub sent: u64,
     /// The number of those requests that succeeded.
     #[serde(rename = "answered")]
     pub succeeded: u64,
-    /// The longest wait in the period (ns).
-    pub longest: u64,
+    /// The longest wait in the period.
+    pub longest: Nanos,
     /// The number of acknowledged writes in the whole run.
     pub acknowledged: u64,
     /// The number of acknowledged writes that were lost, or `None` if that cannot be determined.
     pub lost: Option<u64>,
-    /// The longest outage in the period, as `(from, to)` in ns.
-    pub outage: Option<(u64, u64)>,
+    /// The longest outage in the period.
+    pub outage: Option<Period>,
     /// Whether that outage ended with a successful request, rather than with the end of the run or the
     /// workload.
     pub recovered: bool,
@@ -96,8 +98,8 @@ pub fn impact_after_warm_up(experiment: &Experiment) -> ClientImpact {
     client_impact(experiment, default_opening_time(document).max(document.workload.warm_up.0))
 }
 
-/// Measures the clients' experience between `from` (ns) and the cursor.
-pub(crate) fn client_impact(experiment: &Experiment, from: u64) -> ClientImpact {
+/// Measures the clients' experience between `from` and the cursor.
+pub(crate) fn client_impact(experiment: &Experiment, from: Nanos) -> ClientImpact {
     let to = experiment.now();
     let requests = Requests::since(experiment, from);
     let long_wait = requests.long_wait_threshold();
@@ -111,7 +113,7 @@ pub(crate) fn client_impact(experiment: &Experiment, from: u64) -> ClientImpact 
     // The totals cover the whole run, so that they agree with the verdict and the report.
     let acked_writes = Requests::since(experiment, 0).acked_writes;
     let lost_writes = if acked_writes > 0 { ModelChecker::new(experiment).lost_write_count() } else { None };
-    let (succeeded, failed, overdue) = experiment.operation_counts();
+    let OperationCounts { ok: succeeded, failed, overdue } = experiment.operation_counts();
     let unanswered = failed + overdue;
 
     let outage = outages(experiment, from)
@@ -136,7 +138,7 @@ pub(crate) fn client_impact(experiment: &Experiment, from: u64) -> ClientImpact 
         }
     }];
     // The second sentence counts the lost writes. If none are known, a consistency violation takes its place.
-    let has_violation = || experiment.checks().violations().iter().any(|(_, time)| *time >= from);
+    let has_violation = || experiment.checks().violations().iter().any(|EventMark { time, .. }| *time >= from);
     if lost_writes.unwrap_or(0) == 0 && has_violation() {
         sentences.push(translate("ending-contradicted", &[]));
     } else {
@@ -156,7 +158,7 @@ pub(crate) fn client_impact(experiment: &Experiment, from: u64) -> ClientImpact 
         longest: waits.iter().map(|wait| wait.duration).max().unwrap_or(0),
         acknowledged: acked_writes,
         lost: lost_writes,
-        outage: outage.map(|outage| (outage.from, outage.to)),
+        outage: outage.map(|outage| Period { from: outage.from, to: outage.to }),
         recovered,
         pending_in_outage: waits.iter().filter(overlaps_outage).count() as u64,
         failed_in_outage: waits.iter().filter(overlaps_outage).filter(|wait| !wait.succeeded).count() as u64,
@@ -164,8 +166,8 @@ pub(crate) fn client_impact(experiment: &Experiment, from: u64) -> ClientImpact 
     }
 }
 
-/// The outages between `from` (ns) and the cursor.
-pub(crate) fn outages(experiment: &Experiment, from: u64) -> Vec<Period> {
+/// The outages between `from` and the cursor.
+pub(crate) fn outages(experiment: &Experiment, from: Nanos) -> Vec<Period> {
     let requests = Requests::since(experiment, from);
     let long_wait = requests.long_wait_threshold();
     let lulls = LullDetector::new(&requests, long_wait);
@@ -177,8 +179,8 @@ pub(crate) fn outages(experiment: &Experiment, from: u64) -> Vec<Period> {
         .collect()
 }
 
-/// Whether a request succeeded at exactly this time (ns).
-pub(crate) fn is_answered_at(experiment: &Experiment, time: u64) -> bool {
+/// Whether a request succeeded at exactly this time.
+pub(crate) fn is_answered_at(experiment: &Experiment, time: Nanos) -> bool {
     let records = experiment.instance().history().records();
     let start = records.partition_point(|record| record.time < time);
     records[start..]
@@ -196,8 +198,8 @@ struct Requests {
 }
 
 impl Requests {
-    /// Collects the requests sent at or after `from` (ns).
-    fn since(experiment: &Experiment, from: u64) -> Self {
+    /// Collects the requests sent at or after `from`.
+    fn since(experiment: &Experiment, from: Nanos) -> Self {
         let history = experiment.instance().history();
         let records = history.prefix(experiment.events());
         let now = experiment.now();
@@ -223,7 +225,7 @@ impl Requests {
                             let has_written = match history.call(record) {
                                 Some(Call::Write { .. }) => true,
                                 // A compare-and-set returns 0 if the comparison failed.
-                                Some(Call::Cas { .. }) => *result != Some(0),
+                                Some(Call::Cas { .. }) => CasResult::decode(*result) == CasResult::Swapped,
                                 _ => false,
                             };
                             if has_written {
@@ -241,8 +243,8 @@ impl Requests {
         Self { waits: waits.into_iter().flatten().collect(), clients, acked_writes }
     }
 
-    /// The latency (ns) above which a wait is unusually long.
-    fn long_wait_threshold(&self) -> u64 {
+    /// The latency above which a wait is unusually long.
+    fn long_wait_threshold(&self) -> Nanos {
         let mut latencies: Vec<u64> =
             self.waits.iter().filter(|wait| wait.succeeded).map(|wait| wait.duration).collect();
         small::sort_by_key(&mut latencies, |latency| *latency);

@@ -5,11 +5,11 @@
 
 use netsplit_sim::declare::{Condition, Value};
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::time::{Nanos, MILLISECOND};
 use netsplit_sim::{NodeId, small};
 
+use crate::run::marks::Period;
 use crate::check::disruptions::{Disruption, Roles};
-use crate::check::period::Period;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::recovery::{fault_model, longest_timer};
 use crate::run::timeline::spans::FaultSpan;
@@ -20,8 +20,8 @@ const PPM: f64 = 1e6;
 /// The rate below which a clock stretches timers beyond the recovery time, which is three times the longest one.
 const SLOW_CLOCK_RATE: f64 = 1.0 / 3.0;
 
-/// Half the delay (ns) of the fastest messages.
-pub(super) fn half_shortest_delay(experiment: &Experiment) -> u64 {
+/// Half the delay of the fastest messages.
+pub(super) fn half_shortest_delay(experiment: &Experiment) -> Nanos {
     let links = experiment.simulation.core().network.profiles.iter();
     links.map(|link| link.latency.sample(FAST_DRAW) / 2).fold(u64::MAX, u64::min)
 }
@@ -42,8 +42,8 @@ fn drift_bound(experiment: &Experiment) -> f64 {
     }
 }
 
-/// How far a fault moves the wall clock at `time` (ns).
-fn step_at(span: &FaultSpan, time: u64) -> f64 {
+/// How far a fault moves the wall clock at `time`.
+fn step_at(span: &FaultSpan, time: Nanos) -> f64 {
     match span.fault.kind {
         FaultKind::ClockOffset(by) | FaultKind::ClockJump(by) if span.fault.at == time => by as f64,
         FaultKind::ClockOffset(by) if span.end == time => -(by as f64),
@@ -51,8 +51,8 @@ fn step_at(span: &FaultSpan, time: u64) -> f64 {
     }
 }
 
-/// The drift (ppm) that a fault causes from `time` (ns) on.
-fn drift_at(span: &FaultSpan, time: u64) -> f64 {
+/// The drift (ppm) that a fault causes from `time` on.
+fn drift_at(span: &FaultSpan, time: Nanos) -> f64 {
     match span.fault.kind {
         FaultKind::ClockDrift(ppm) if (span.fault.at..span.end).contains(&time) => ppm,
         _ => 0.0,
@@ -81,13 +81,13 @@ pub(super) fn slow_timer_periods(
     drifts.iter().filter_map(period).collect()
 }
 
-/// The time (ns) by which the clock faults on the nodes with these roles add up to more than the condition tolerates.
+/// The time by which the clock faults on the nodes with these roles add up to more than the condition tolerates.
 pub(super) fn clocks_wrong_from(
     experiment: &Experiment,
     disruptions: &[Disruption],
     condition: Condition,
     roles: Roles,
-) -> Option<u64> {
+) -> Option<Nanos> {
     let is_listed = |it: &&Disruption| it.is_on_clocks() && condition.is_broken_by(it.kind);
     let (mut faults, mut times) = (Vec::new(), vec![0, experiment.duration()]);
     for fault in disruptions.iter().filter(is_listed) {

@@ -6,7 +6,7 @@
 use netsplit_protocols::parts::common_params::service_time;
 use netsplit_sim::declare::Condition;
 use netsplit_sim::fault::FaultKind;
-use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::time::{Nanos, MILLISECOND};
 
 use crate::check::assumptions::longest_delay;
 use crate::check::clocks::half_shortest_delay;
@@ -20,8 +20,8 @@ const MAX_TOLERANCE: u64 = 5 * MILLISECOND;
 /// The tolerance is at most the spare time of the shortest timeout, divided by this.
 const SPARE_TIME_DIVISOR: u64 = 10;
 
-/// The total delay (ns) that breaks none of the conditions.
-pub(super) fn tolerance(experiment: &Experiment, conditions: &[Condition]) -> u64 {
+/// The total delay that breaks none of the conditions.
+pub(super) fn tolerance(experiment: &Experiment, conditions: &[Condition]) -> Nanos {
     let (settings, model) = (experiment.instance().settings(), fault_model(experiment));
     // A parameter that the algorithm lacks reads as 0.
     let timers = model.timers.iter().chain(&model.reply_timeout).map(|id| settings.duration(id));
@@ -37,14 +37,14 @@ pub(super) fn tolerance(experiment: &Experiment, conditions: &[Condition]) -> u6
     if is_lease { tolerance.min(half_shortest_delay(experiment)) } else { tolerance }
 }
 
-/// The most time (ns) that a fault adds to any exchange of messages. Returns `None` if it can do more than delay them.
-pub(super) fn added_delay(experiment: &Experiment, disruption: &Disruption) -> Option<u64> {
+/// The most time that a fault adds to any exchange of messages. Returns `None` if it can do more than delay them.
+pub(super) fn added_delay(experiment: &Experiment, disruption: &Disruption) -> Option<Nanos> {
     let span = &disruption.span;
     let length = span.end - span.fault.at;
     match span.fault.kind {
         FaultKind::Pause | FaultKind::StallDisk => Some(length),
         FaultKind::DelayMessage(delay) => Some(delay),
-        FaultKind::Latency(delay) | FaultKind::Reorder(_, delay) => {
+        FaultKind::Latency(delay) | FaultKind::Reorder { delay, .. } => {
             // An exchange can pass through every node and back, but only the messages sent during the fault are delayed.
             let hops = 2 * experiment.simulation.core().nodes.len() as u64;
             Some(delay.saturating_mul(hops).min(length.saturating_add(delay)))
@@ -57,8 +57,8 @@ pub(super) fn added_delay(experiment: &Experiment, disruption: &Disruption) -> O
     }
 }
 
-/// The longest time (ns) that a node takes to handle a message, if the system has a setting for it.
-fn longest_service_time(experiment: &Experiment) -> Option<u64> {
+/// The longest time that a node takes to handle a message, if the system has a setting for it.
+fn longest_service_time(experiment: &Experiment) -> Option<Nanos> {
     let instance = experiment.instance();
     let setup = system_setup(&experiment.scenario, instance.algorithm());
     let all_settings = setup.overrides.iter().map(|(_, settings)| settings).chain([instance.settings()]);

@@ -5,6 +5,7 @@
 
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::fault_model::{Dependency, Harm};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::Condition;
 use netsplit_sim::fault::{Fault, FaultKind, FaultType, Selector, TargetKind};
@@ -33,7 +34,7 @@ pub(super) struct Disruption {
 fn can_harm(kind: &FaultKind) -> bool {
     match *kind {
         FaultKind::Slow(factor) | FaultKind::TrafficSpike(factor) => factor > 1.0,
-        FaultKind::Loss(probability) | FaultKind::Reorder(probability, _) => probability > 0.0,
+        FaultKind::Loss(probability) | FaultKind::Reorder { probability, .. } => probability > 0.0,
         _ => true,
     }
 }
@@ -177,8 +178,8 @@ pub(super) struct Pool {
     pub size: usize,
     /// The number of its nodes that may fail.
     pub tolerated: usize,
-    /// The time (ns) that a fault on one of its nodes adds to the system's recovery time.
-    pub extra_recovery: u64,
+    /// The time that a fault on one of its nodes adds to the system's recovery time.
+    pub extra_recovery: Nanos,
 }
 
 /// The pools that a condition of a safety promise is about: those whose dependencies name it, or else all servers.
@@ -228,14 +229,14 @@ fn pools(experiment: &Experiment, applies: &dyn Fn(&Dependency) -> bool) -> Vec<
     pools
 }
 
-/// The time (ns) by which more than `limit` nodes of a pool have lost their disks. Once one has, Byzantine servers
+/// The time by which more than `limit` nodes of a pool have lost their disks. Once one has, Byzantine servers
 /// count too, because they can also forget what they have stored.
 pub(super) fn disks_lost_at(
     experiment: &Experiment,
     disruptions: &[Disruption],
     pool: &Pool,
     limit: usize,
-) -> Option<u64> {
+) -> Option<Nanos> {
     let mut losses: Vec<&Disruption> = disruptions
         .iter()
         .filter(|it| matches!(it.kind, FaultType::DiskLost | FaultType::Byzantine))

@@ -4,17 +4,18 @@
 //! on. The period ends once the system has had time to recover. Overload, a wait for an operator and the loss of too many
 //! disks give grace periods too.
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::Condition;
 use netsplit_sim::fault::{FaultKind, FaultType};
 use netsplit_sim::small::{self, Set};
 
+use crate::run::marks::Period;
 use crate::check::byzantine;
 use crate::check::clocks::{clocks_wrong_from, slow_timer_periods};
 use crate::check::disruptions::{
     Disruption, Pool, Roles, disks_lost_at, disruptions, liveness_pools, safety_pools,
 };
-use crate::check::period::Period;
 use crate::check::remedy::operator_waits;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::recovery::{aftermath, recovery_time};
@@ -30,8 +31,8 @@ const MIN_OVERLOAD_SAMPLES: u64 = 5;
 pub(super) struct GracePeriod {
     /// The disturbance itself.
     pub period: Period,
-    /// The time (ns) by which the system should have recovered from it.
-    pub recovered_by: u64,
+    /// The time by which the system should have recovered from it.
+    pub recovered_by: Nanos,
 }
 
 impl GracePeriod {
@@ -69,8 +70,8 @@ struct PoolCrashes {
     crashes: Vec<Crash>,
     /// The number of nodes that may be down without an effect on the clients, once the others have taken over.
     tolerated: usize,
-    /// The time (ns) that the system needs to recover after a crash, and again after the restart.
-    recovery_time: u64,
+    /// The time that the system needs to recover after a crash, and again after the restart.
+    recovery_time: Nanos,
 }
 
 /// Whether a fault on a client can leave its requests unanswered. A client that crashes has no requests left.
@@ -162,11 +163,11 @@ pub(super) fn fault_grace_periods(
     grace_periods
 }
 
-/// The grace period of a disruption that ends at `end` (ns).
+/// The grace period of a disruption that ends at `end`.
 fn grace_period_of(
     experiment: &Experiment,
     disruption: &Disruption,
-    end: u64,
+    end: Nanos,
     extra_recovery: u64,
 ) -> GracePeriod {
     let recovery = recovery_time(experiment).saturating_add(extra_recovery);
@@ -224,8 +225,8 @@ fn nodes_down(crashes: &[Crash], period: Period) -> usize {
     nodes.len()
 }
 
-/// Whether a fault or an action that breaks this condition excuses a stall at `time` (ns).
-pub(crate) fn is_excused_by(experiment: &Experiment, condition: Condition, time: u64) -> bool {
+/// Whether a fault or an action that breaks this condition excuses a stall at `time`.
+pub(crate) fn is_excused_by(experiment: &Experiment, condition: Condition, time: Nanos) -> bool {
     fault_grace_periods(experiment, &[condition], Failure::Stall).iter().any(|grace| grace.covers(time))
 }
 

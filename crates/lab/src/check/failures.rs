@@ -1,17 +1,19 @@
 //! Says why requests failed: because the system was still starting, or while faults were active.
 
+use netsplit_sim::time::Nanos;
 use netsplit_checker::Cause;
 use netsplit_protocols::registry::{self, Algorithm, Leader};
 use serde::Serialize;
 
+use crate::run::marks::Period;
 use crate::run::experiment::Experiment;
 use crate::run::recording::metrics::OperationMetrics;
 use crate::run::recording::records::LogEvent;
 use crate::run::timeline::leader::leader_at;
 use crate::run::timeline::recovery::recovery_time;
 
-/// How long a new leader may take to become ready and known to the other nodes (ns).
-const TAKEOVER_TIME: u64 = 500_000_000;
+/// How long a new leader may take to become ready and known to the other nodes.
+const TAKEOVER_TIME: Nanos = 500_000_000;
 
 /// The requests that failed because they were sent before the first leader was ready.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -21,10 +23,10 @@ pub struct Startup {
     /// Their number including the warm-up. They are the first failures of the run.
     #[serde(skip)]
     pub failed_with_warm_up: u64,
-    /// The time at which the last of them ended (ns).
-    pub last_failure_ns: u64,
-    /// The time of the first successful response (ns), if there has been one.
-    pub first_success_ns: Option<u64>,
+    /// The time at which the last of them ended.
+    pub last_failure_ns: Nanos,
+    /// The time of the first successful response, if there has been one.
+    pub first_success_ns: Option<Nanos>,
 }
 
 /// The first request that ended unsuccessfully for one cause.
@@ -32,16 +34,16 @@ pub struct Startup {
 pub struct FirstFailure {
     /// The id of the cause, such as "timeout".
     pub cause: &'static str,
-    /// The time at which the request was sent (ns).
-    pub sent_ns: u64,
-    /// The time at which it ended (ns).
-    pub ended_ns: u64,
+    /// The time at which the request was sent.
+    pub sent_ns: Nanos,
+    /// The time at which it ended.
+    pub ended_ns: Nanos,
     /// The labels of the faults that were active in between.
     pub faults: Vec<String>,
 }
 
-/// The time (ns) of the latest failure that the event log has for this client, up to the cursor.
-pub fn last_failure_of(experiment: &Experiment, client: u32) -> Option<u64> {
+/// The time of the latest failure that the event log has for this client, up to the cursor.
+pub fn last_failure_of(experiment: &Experiment, client: u32) -> Option<Nanos> {
     let past = experiment.recorder.log.iter().take_while(|record| record.time <= experiment.now());
     past.filter(|it| it.node == client && matches!(it.kind, LogEvent::Failed { .. })).map(|it| it.time).max()
 }
@@ -66,7 +68,7 @@ fn requests_need_leader(algorithm: &Algorithm) -> bool {
 /// Like [`startup`], but as far as `metrics` go.
 pub(crate) fn startup_within(experiment: &Experiment, metrics: &OperationMetrics) -> Option<Startup> {
     let (early, algorithm) = (metrics.early_failures, experiment.instance().algorithm());
-    let (first_sent, last_sent) = early.sent?;
+    let Period { from: first_sent, to: last_sent } = early.sent?;
     let initial_state = || experiment.time_travel.starting_point(&|position| position.events == 0).0;
     let has_fault_by = |time| experiment.faults().iter().any(|fault| !fault.no_effect && fault.from <= time);
     // The election ended between these two samples, unless it is still going on.
@@ -95,8 +97,8 @@ pub(crate) fn startup_within(experiment: &Experiment, metrics: &OperationMetrics
 /// The first failure of each cause up to the cursor, excluding the warm-up.
 pub(crate) fn first_failures(experiment: &Experiment) -> Vec<FirstFailure> {
     let faults = experiment.faults();
-    let describe = |(cause, times): (Cause, Option<(u64, u64)>)| {
-        let (sent_ns, ended_ns) = times?;
+    let describe = |(cause, times): (Cause, Option<Period>)| {
+        let Period { from: sent_ns, to: ended_ns } = times?;
         let active =
             faults.iter().filter(|fault| !fault.no_effect && fault.from <= ended_ns && fault.to >= sent_ns);
         let faults = active.map(|fault| fault.label.clone()).collect();

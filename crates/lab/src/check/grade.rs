@@ -2,6 +2,7 @@
 
 use std::cmp::Ordering;
 
+use netsplit_sim::time::Nanos;
 use serde::{Deserialize, Serialize};
 
 use crate::catalog::ids::{StringId, impl_string_id};
@@ -68,8 +69,8 @@ pub(super) fn severity(grade: Grade) -> u8 {
 }
 
 /// Grades a violation that occurred at `time`. `broken_since` is when the promise's assumptions stopped
-/// holding, if they ever did. Both are in ns.
-pub(crate) fn grade_violation(promised: bool, broken_since: Option<u64>, time: u64) -> Grade {
+/// holding, if they ever did. Both are.
+pub(crate) fn grade_violation(promised: bool, broken_since: Option<u64>, time: Nanos) -> Grade {
     match broken_since {
         _ if !promised => Grade::NeverPromised,
         Some(since) if since <= time => Grade::AssumptionBroken,

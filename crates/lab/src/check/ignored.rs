@@ -7,6 +7,7 @@ use netsplit_scenario::{Fault, Operation, Scenario, limits};
 use netsplit_sim::small::Map;
 use serde_json::Value;
 
+use crate::run::recording::recorder::NoOpEntry;
 use crate::catalog::overrides::can_override;
 use crate::check::unsupported_operations;
 use crate::check::warnings::timelines;
@@ -130,7 +131,7 @@ pub(super) fn replaced_value(scenario: &Scenario) -> Option<String> {
 pub(super) fn refused_entries(experiment: &Experiment) -> Vec<String> {
     let Experiment { scenario, recorder, timeline, .. } = experiment;
     let mut warnings: Map<&str, String> = Map::default();
-    for (_, entry) in recorder.no_op_entries.iter().filter(|(event, _)| *event <= experiment.events()) {
+    for NoOpEntry { entry, .. } in recorder.no_op_entries.iter().filter(|NoOpEntry { event, .. }| *event <= experiment.events()) {
         let (id, argument, subject, at) = match timeline.origin(*entry) {
             Some(Origin::Action(index)) => {
                 let action = &scenario.actions[index];

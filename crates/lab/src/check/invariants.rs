@@ -5,11 +5,14 @@
 //! that the system depends on.
 
 use netsplit_protocols::registry::Invariant;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::{Aspect, Condition};
 use serde::Serialize;
 
+use crate::run::marks::EventMark;
 use crate::check::assumptions::broken_since;
 use crate::check::grade::{Grade, grade_violation};
+use crate::check::models::is_read_model;
 use crate::check::needed_operations::require;
 use crate::check::promises::{CheckResult, Evidence, PropertyKind};
 use crate::check::{byzantine, watched};
@@ -31,8 +34,8 @@ const DURABILITY_INVARIANT: Invariant = Invariant::implied_by(DURABLE, ACKED_WRI
 pub struct InvariantViolation {
     /// The number of the event that caused the violation.
     pub event: u64,
-    /// The time of that event (ns).
-    pub time: u64,
+    /// The time of that event.
+    pub time: Nanos,
     /// The invariant's id, such as `"election_safety"`.
     pub invariant: &'static str,
     /// The names of the nodes whose states violate the invariant.
@@ -84,8 +87,8 @@ struct InvariantTerms {
     invariant: &'static str,
     promised: bool,
     conditions: Vec<Condition>,
-    /// The time (ns) at which one of the conditions is first broken.
-    broken_since: Option<u64>,
+    /// The time at which one of the conditions is first broken.
+    broken_since: Option<Nanos>,
 }
 
 impl InvariantTerms {
@@ -172,7 +175,7 @@ pub(super) fn evidence_for_promise(experiment: &Experiment, promise_id: &str) ->
     Some(Evidence {
         count: records.len() as u64,
         sentence: InvariantViolation::new(experiment, first).full_sentence(),
-        first: Some((first.event, first.time)),
+        first: Some(EventMark { event: first.event, time: first.time }),
         ..Evidence::default()
     })
 }
@@ -207,8 +210,9 @@ pub(crate) fn invariant_results(experiment: &Experiment) -> Vec<CheckResult> {
             title: text::invariant_name(violation.invariant),
             has_name: text::invariant_label(violation.invariant).is_some(),
             sentence: violation.full_sentence(),
+            is_read_model: is_read_model(violation.invariant),
             gist: None,
-            first: Some((violation.event, violation.time)),
+            first: Some(EventMark { event: violation.event, time: violation.time }),
             operations: Vec::new(),
         });
     }

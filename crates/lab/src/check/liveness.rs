@@ -8,15 +8,17 @@
 //! The *cursor* is the run's current position.
 
 use netsplit_checker::{Event, Outcome};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::{Aspect, Promise};
 use netsplit_sim::{NodeId, small};
 
+use crate::run::experiment::statistics::OperationCounts;
+use crate::run::marks::{Period, EventMark};
 use crate::check::assumptions::{backend_fails_from, is_too_slow_or_lossy};
 use crate::check::excuses::{
     Failure, GracePeriod, fault_grace_periods, grace_periods, overloads, serving_roles,
 };
 use crate::check::grade::Grade;
-use crate::check::period::Period;
 use crate::check::promises::{Evidence, Gist};
 use crate::i18n::numbers::{format_duration, format_time};
 use crate::i18n::text::translate;
@@ -127,9 +129,9 @@ fn find_stalls_in_buckets(experiment: &Experiment) -> Vec<Stall> {
     stalls
 }
 
-/// The parts of a stall outside every disturbance, each with the time (ns) by which the system should have recovered from
+/// The parts of a stall outside every disturbance, each with the time by which the system should have recovered from
 /// the earlier ones. `grace_periods` must be sorted by start time.
-fn unexcused_parts(stall: Period, grace_periods: &[GracePeriod]) -> Vec<(Period, u64)> {
+fn unexcused_parts(stall: Period, grace_periods: &[GracePeriod]) -> Vec<(Period, Nanos)> {
     let mut parts = Vec::new();
     let (mut from, mut recovered_by) = (stall.from, 0);
     for grace in grace_periods.iter().take_while(|grace| grace.period.from < stall.to) {
@@ -175,7 +177,7 @@ fn overloaded_server(
 /// The evidence for a system whose requests carry no data, if the buckets show no long stall. They would miss one in which
 /// requests only wait, so there is no evidence if any request has waited that long.
 fn evidence_without_history(experiment: &Experiment) -> Option<Evidence> {
-    let (successes, ..) = experiment.operation_counts();
+    let OperationCounts { ok: successes, .. } = experiment.operation_counts();
     let longest_finished = (experiment.recorder.metrics().max_latency()? * 1e6) as u64;
     let ages = experiment.tally().open_start_times().map(|start| experiment.now() - start);
     (successes > 0 && ages.fold(longest_finished, u64::max) <= MIN_RECOVERY_TIME).then(|| Evidence {
@@ -308,13 +310,13 @@ fn long_stall_evidence(
         );
     }
     let records = experiment.instance().history().records();
-    let invocation = first.first_invoke.map(|invoke| (records[invoke].event, records[invoke].time));
+    let invocation = first.first_invoke.map(|invoke| EventMark { event: records[invoke].event, time: records[invoke].time });
     Some(Evidence {
         count,
         excused: excuse_id.is_some(),
         overloaded: is_overloaded,
         sentence,
-        first: invocation.or(Some((0, first.period.from))),
+        first: invocation.or(Some(EventMark { event: 0, time: first.period.from })),
         operations: reported.iter().filter_map(|stall| stall.first_invoke).collect(),
         ..Evidence::default()
     })

@@ -39,7 +39,6 @@ mod latest_values;
 pub(crate) mod liveness;
 pub(crate) mod models;
 mod needed_operations;
-pub(crate) mod period;
 pub mod promises;
 pub mod remedy;
 pub(crate) mod terms;

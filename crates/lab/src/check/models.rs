@@ -15,13 +15,14 @@ use netsplit_checker::session::{self, Guarantee, Undecidable, Verdict};
 use netsplit_checker::staleness::{self, Loss, LostUpdate, Replica, UpdateScope};
 use netsplit_checker::versions::Order;
 use netsplit_checker::witness::witness;
-use netsplit_checker::{Call, Event, History, Outcome, Record, linear, sequential};
+use netsplit_checker::{CasResult, Call, Event, History, Outcome, Record, linear, sequential};
 use netsplit_protocols::operations;
 use netsplit_protocols::registry::Needs;
 use netsplit_sim::fault::FaultType;
 use netsplit_sim::small;
 use netsplit_sim::view::StoredData;
 
+use crate::run::marks::EventMark;
 use crate::check::disruptions::disruptions;
 use crate::check::latest_values::has_latest_values;
 use crate::check::needed_operations::require;
@@ -56,6 +57,11 @@ fn needs_of(model: &str) -> Needs {
         "read_your_writes" | "writes_follow_reads" => Needs::ReadAndWrite,
         _ => Needs::Nothing,
     }
+}
+
+/// Whether this is a model that only a read can violate.
+pub(super) fn is_read_model(id: &str) -> bool {
+    matches!(needs_of(id), Needs::Read | Needs::ReadAndWrite)
 }
 
 /// Checks one state of a run against any number of models.
@@ -216,7 +222,7 @@ impl<'a> ModelChecker<'a> {
         let witness = self.find_witness(first.key, first.record, step_budget);
         let args = [("time", format_time(first.time))];
         let evidence = self.evidence("linearizable", summary.violations as u64, witness, &args);
-        Evidence { first: Some((first.event, first.time)), ..evidence }
+        Evidence { first: Some(EventMark { event: first.event, time: first.time }), ..evidence }
     }
 
     /// Checks that the writes are linearizable, whatever the reads returned.
@@ -229,7 +235,7 @@ impl<'a> ModelChecker<'a> {
         for (index, record) in self.records.iter().enumerate() {
             match record.entry {
                 Event::Invoke(Call::Write { .. } | Call::Cas { .. }) => is_write[index] = true,
-                Event::Complete { invoke, outcome: Outcome::Ok(Some(0)) } => {
+                Event::Complete { invoke, outcome: Outcome::Ok(result) } if CasResult::decode(result) == CasResult::Mismatch => {
                     is_write[invoke] &= !matches!(self.history.call(record), Some(Call::Cas { .. }));
                 }
                 _ => {}
@@ -509,8 +515,8 @@ impl<'a> ModelChecker<'a> {
         objects.iter().any(|object| object.model == operations::Model::Topic)
     }
 
-    fn event_and_time(&self, record: usize) -> Option<(u64, u64)> {
-        self.records.get(record).map(|record| (record.event, record.time))
+    fn event_and_time(&self, record: usize) -> Option<EventMark> {
+        self.records.get(record).map(|record| EventMark { event: record.event, time: record.time })
     }
 
     fn kept(&self) -> Evidence {

@@ -11,16 +11,18 @@
 //! The *cursor* is the run's current position.
 
 use netsplit_protocols::operations::Object;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::{Aspect, Condition, Promise};
 use serde::{Serialize, Serializer};
 
+use crate::run::marks::EventMark;
 use crate::catalog::ids::StringId;
 use crate::check::assumptions::is_broken_at;
 use crate::check::grade::{Grade, severity};
 use crate::check::hindsight::withdraw_late_excuses;
 use crate::check::invariants::{evidence_for_promise, invariant_results};
 use crate::check::liveness::{find_stalls, liveness_evidence};
-use crate::check::models::{MODEL_IDS, ModelChecker};
+use crate::check::models::{MODEL_IDS, ModelChecker, is_read_model};
 use crate::check::{byzantine, grader};
 use crate::i18n::labels;
 use crate::i18n::numbers::format_time;
@@ -58,14 +60,16 @@ pub struct CheckResult {
     /// Whether the property has a name of its own. If not, `title` only spells out its id.
     #[serde(skip)]
     pub has_name: bool,
+    /// Whether it is a consistency model that only a read can violate, such as a session guarantee.
+    #[serde(skip)]
+    pub is_read_model: bool,
     /// A sentence that describes what the check found.
     pub sentence: String,
     /// The meaning of `sentence`, if a design words it differently.
     #[serde(skip)]
     pub gist: Option<Gist>,
-    /// The first violation, as `(event number, time in ns)`. The event number is 0 if the violation was found in a
-    /// part of a design.
-    pub first: Option<(u64, u64)>,
+    /// The first violation. One in a part of a design has only a time, and counts as being before the first event.
+    pub first: Option<EventMark>,
     /// The operations that demonstrate the violation, as the indices of their invocations in the history.
     pub operations: Vec<usize>,
 }
@@ -126,10 +130,9 @@ pub(crate) struct Evidence {
     pub(super) overloaded: bool,
     pub(super) sentence: String,
     pub(super) gist: Option<Gist>,
-    /// The first violation, as `(event, time)`.
-    pub(super) first: Option<(u64, u64)>,
-    /// For durability, the time (ns) at which the first value was certainly lost.
-    pub(super) lost_at: Option<u64>,
+    pub(super) first: Option<EventMark>,
+    /// For durability, the time at which the first value was certainly lost.
+    pub(super) lost_at: Option<Nanos>,
     pub(super) operations: Vec<usize>,
 }
 
@@ -382,7 +385,7 @@ fn lack_of_evidence(experiment: &Experiment, promise: &Promise) -> Evidence {
     let is_liveness = promise.aspect == Aspect::Liveness;
     let has_no_history = experiment.instance().history().records().is_empty();
     // Requests that carry no data are counted, but are not in the history.
-    if is_liveness && has_no_history && experiment.operation_counts().0 > 0 {
+    if is_liveness && has_no_history && experiment.operation_counts().ok > 0 {
         Evidence::undecided("waiting")
     } else if is_liveness
         || (MODEL_IDS.contains(&promise.id) && matches!(find_stalls(experiment), (_stalls, 0)))
@@ -405,8 +408,8 @@ fn check_weaker_isolation_levels(
     let records = experiment.instance().history().records();
     let grade_level = |level: IsolationResult| {
         // A violation is dated at the last completion in its witness.
-        let first = level.last.map(|record| (records[record].event, records[record].time));
-        let time = first.map_or_else(String::new, |(_, time)| format_time(time));
+        let first = level.last.map(|record| EventMark { event: records[record].event, time: records[record].time });
+        let time = first.map_or_else(String::new, |EventMark { time, .. }| format_time(time));
         let args = [("count", level.count.to_string()), ("names", level.anomaly_names), ("time", time)];
         let message_id = match level.count {
             0 if level.undecided => "judged-undecided-budget",
@@ -465,7 +468,7 @@ fn object_evidence(experiment: &Experiment, promise_id: &str, step_budget: u64) 
                 if caught_up { "judged-linearizable" } else { "judged-linearizable-partly" },
                 &args,
             ),
-            first: Some((first.event, first.time)),
+            first: Some(EventMark { event: first.event, time: first.time }),
             operations: checkers.witness(experiment, &first),
             ..Evidence::default()
         }
@@ -519,6 +522,7 @@ pub(super) fn grade_evidence(
         grade,
         number: evidence.count,
         has_name: name.is_some(),
+        is_read_model: is_read_model(id),
         title: name.unwrap_or_else(|| id.replace('_', " ")),
         sentence: evidence.sentence,
         gist: evidence.gist,
@@ -527,8 +531,8 @@ pub(super) fn grade_evidence(
     }
 }
 
-/// A time (ns) by which the first violation had happened. Only an assumption that was broken by then can excuse it.
-fn violation_time(experiment: &Experiment, aspect: Aspect, evidence: &Evidence) -> u64 {
+/// A time by which the first violation had happened. Only an assumption that was broken by then can excuse it.
+fn violation_time(experiment: &Experiment, aspect: Aspect, evidence: &Evidence) -> Nanos {
     let is_loss = aspect == Aspect::Durability || evidence.lost_at.is_some();
     let time = if is_loss && !evidence.operations.is_empty() {
         // The evidence says when these operations were made, but what matters is when their values disappeared.
@@ -536,7 +540,7 @@ fn violation_time(experiment: &Experiment, aspect: Aspect, evidence: &Evidence) 
         let report = records.find(|record| record.violation.invariant == ACKED_WRITES_SURVIVE);
         report.map(|record| record.time).into_iter().chain(evidence.lost_at).min()
     } else {
-        evidence.first.map(|(_, time)| time)
+        evidence.first.map(|EventMark { time, .. }| time)
     };
     // After a rewind, the recording has reports from beyond the cursor.
     time.map_or(experiment.now(), |time| time.min(experiment.now()))

@@ -3,7 +3,7 @@
 use netsplit_scenario::Action;
 use serde::Serialize;
 
-use crate::check::period::Period;
+use crate::run::marks::Period;
 use crate::i18n::text;
 use crate::run::experiment::Experiment;
 

@@ -3,6 +3,7 @@
 //! A system's *watch* is its code that checks the invariants after each event. If it finds a violation while such a
 //! condition does not hold, it marks that violation as excused.
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::Condition;
 
 use crate::i18n::text::condition_name;
@@ -14,8 +15,8 @@ pub(super) fn condition(experiment: &Experiment) -> Option<Condition> {
     promises.iter().flat_map(|promise| promise.assuming).copied().find(|condition| condition.is_watched())
 }
 
-/// The time (ns) of the first violation that the watch has excused.
-pub(super) fn first_excused(experiment: &Experiment) -> Option<u64> {
+/// The time of the first violation that the watch has excused.
+pub(super) fn first_excused(experiment: &Experiment) -> Option<Nanos> {
     let mut records = experiment.recorder.invariant_violations.iter();
     records.find(|record| record.violation.is_excused).map(|record| record.time)
 }
@@ -27,8 +28,8 @@ pub(crate) fn explains_itself(experiment: &Experiment, invariant: &str) -> bool 
     violations.any(|it| it.invariant == invariant && it.is_excused) && condition(experiment).is_none()
 }
 
-/// The time (ns) at which the watched condition failed and its display name, if that has happened by `time`.
-pub(crate) fn unmet_by(experiment: &Experiment, time: u64) -> Option<(u64, String)> {
+/// The time at which the watched condition failed and its display name, if that has happened by `time`.
+pub(crate) fn unmet_by(experiment: &Experiment, time: Nanos) -> Option<(Nanos, String)> {
     let since = first_excused(experiment).filter(|since| *since <= time)?;
     Some((since, condition_name(condition(experiment)?)))
 }

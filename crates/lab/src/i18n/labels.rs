@@ -6,6 +6,7 @@
 //! system-specific text that is missing comes back as an empty string.
 
 use crate::i18n::numbers::{decimal_separator, format_duration};
+use netsplit_checker::transactions::Level;
 use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::{self, Algorithm, Preset};
 use netsplit_scenario::ParamValue;
@@ -27,7 +28,7 @@ fn slug(id: &str) -> String {
 /// Looks up the message `id` with the system's prefix, and then without it.
 fn find(algorithm: &Algorithm, id: &str) -> Option<String> {
     // `words` is the id prefix of algorithms that share their messages.
-    let prefix = if algorithm.message_prefix.is_empty() { algorithm.id } else { algorithm.message_prefix };
+    let prefix = algorithm.message_prefix.unwrap_or(algorithm.id);
     lookup(&format!("{}-{id}", slug(prefix))).or_else(|| lookup(id))
 }
 
@@ -101,12 +102,15 @@ pub(crate) fn param_group(algorithm: &Algorithm, param: &Param) -> String {
     heading.unwrap_or_else(|| param.group.to_owned())
 }
 
-/// Returns the name of an option of a choice parameter. An unlabeled numeric option is formatted as a number.
-pub(crate) fn param_option(algorithm: &Algorithm, param: &Param, (id, label): (&str, &str)) -> String {
-    if label.is_empty() && id.bytes().all(|digit| digit.is_ascii_digit()) {
+/// Returns the name of an option of a choice parameter. A numeric option is formatted as a number, and an isolation
+/// level without a message has the name that the Elle checker gives it.
+pub(crate) fn param_option(algorithm: &Algorithm, param: &Param, id: &str) -> String {
+    if id.bytes().all(|digit| digit.is_ascii_digit()) {
         return group_digits(id);
     }
-    literal_or_message(label, algorithm, &format!("param-{}.{id}", slug(param.id)))
+    let elles_name = || Level::all().map(Level::id).find(|name| name.replace('-', "_") == id);
+    let name = find(algorithm, &format!("param-{}.{id}", slug(param.id)));
+    name.or_else(|| elles_name().map(str::to_owned)).unwrap_or_default()
 }
 
 /// Returns the name of a message kind: its translation if there is one, and otherwise the declared name.
@@ -122,15 +126,6 @@ pub(crate) fn message(algorithm: &Algorithm, kind: &MessageKind) -> String {
     find(algorithm, &format!("kind-{}", slug(kind.label))).unwrap_or_else(|| kind.label.to_owned())
 }
 
-/// Returns whether nodes send this kind of message all the time, just to show that they are alive.
-pub fn is_periodic(kind: &MessageKind) -> bool {
-    let label = kind.label.to_ascii_lowercase();
-    let terms = ["heartbeat", "gossip", "ping", "pong", "keep-alive", "keep alive", "beacon"];
-    // A hollow square marks an append without entries, which is a leader's heartbeat.
-    let is_empty_append = (kind.role, kind.shape) == (Role::Append, Shape::HollowSquare);
-    is_empty_append || terms.iter().any(|term| label.contains(term))
-}
-
 /// Like [`message`], but replaces an identifier from the product's source, such as `GossipDigestAck2`, with the
 /// message's purpose.
 pub(crate) fn plain_message(algorithm: &Algorithm, kind: &MessageKind) -> String {
@@ -142,7 +137,7 @@ pub(crate) fn plain_message(algorithm: &Algorithm, kind: &MessageKind) -> String
     let id = match kind.role {
         _ if kind.label.contains("Gossip") => "plain-gossip",
         Role::Append => "plain-role-append",
-        _ if is_periodic(kind) => "plain-heartbeat",
+        _ if kind.is_heartbeat => "plain-heartbeat",
         Role::VoteRequest if kind.label.contains("Vote") => "plain-vote-request",
         Role::VoteRequest => "plain-role-vote-request",
         Role::Vote => "plain-role-vote",
@@ -162,9 +157,9 @@ pub fn series_unit(algorithm: &Algorithm, series: &Series) -> String {
 }
 
 /// Returns the name of a timeline lane, falling back to the name of the series with the same id.
-pub(crate) fn lane(algorithm: &Algorithm, (id, label): (&str, &str)) -> String {
-    let name = literal_or_message(label, algorithm, &format!("lane-{}", slug(id)));
-    if name.is_empty() { find(algorithm, &format!("series-{}", slug(id))).unwrap_or_default() } else { name }
+pub(crate) fn lane(algorithm: &Algorithm, id: &str) -> String {
+ let of_series = || find(algorithm, &format!("series-{}", slug(id)));
+ find(algorithm, &format!("lane-{}", slug(id))).or_else(of_series).unwrap_or_default()
 }
 
 /// Returns a plot's labels: the y axis, the x axis, and the theoretical curve.

@@ -4,6 +4,7 @@
 //! [`numbers`] formats numbers and times, and [`labels`] names systems, parameters and faults.
 
 pub mod bundle;
+pub mod labeled;
 pub mod labels;
 pub mod nodes;
 pub mod numbers;

@@ -50,7 +50,7 @@ const COUNT_ARGS: [&str; 14] = [
     "messages", "event", "rate",
 ];
 
-/// Renders a message with `(name, value)` arguments. If the id is unknown, returns the id and the arguments.
+/// Renders a message with named arguments. If the id is unknown, returns the id and the arguments.
 ///
 /// An argument with right-to-left letters is [isolated](isolate), so that it cannot reorder the sentence.
 pub fn translate(id: &str, args: &[(&str, String)]) -> String {

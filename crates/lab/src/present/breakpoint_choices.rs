@@ -6,6 +6,8 @@ use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::NodeId;
 use netsplit_sim::view::{Detail, Item};
 
+use crate::present::frame::FactFrame;
+use crate::i18n::labeled::Labeled;
 use crate::catalog::ids::StringId;
 use crate::check::design::with_part_title;
 use crate::i18n::{labels, text};
@@ -24,10 +26,10 @@ fn with_instance_name(instance: &Instance, label: String) -> String {
     if instance.numbering.is_nested() { format!("{}: {label}", instance.name()) } else { label }
 }
 
-/// Returns the id and label of each metric that a breakpoint can watch: the common ones, then each instance's.
-pub fn metric_choices(experiment: &Experiment) -> Vec<(String, String)> {
+/// Returns the id of each metric that a breakpoint can watch: the common ones, then each instance's.
+pub fn metric_choices(experiment: &Experiment) -> Vec<Labeled<String>> {
     let mut choices =
-        COMMON_METRICS.map(|id| (id.to_owned(), text::translate(&format!("metric-{id}"), &[]))).to_vec();
+        COMMON_METRICS.map(|id| Labeled { value: id.to_owned(), label: text::translate(&format!("metric-{id}"), &[]) }).to_vec();
     for instance in experiment.instances() {
         let algorithm = instance.algorithm();
         let simulation = instance.numbering.simulation_in(experiment.simulation.as_ref());
@@ -42,23 +44,23 @@ pub fn metric_choices(experiment: &Experiment) -> Vec<(String, String)> {
         for series in algorithm.series.iter().filter(|series| is_available(series.id)) {
             let (label, unit) = (labels::series(algorithm, series), labels::series_unit(algorithm, series));
             let label = if unit.is_empty() { label } else { format!("{label} ({unit})") };
-            choices.push((instance.qualify(series.id), with_instance_name(instance, label)));
+            choices.push(Labeled { value: instance.qualify(series.id), label: with_instance_name(instance, label) });
         }
     }
     choices
 }
 
-/// Returns the index and label of each kind of message that a breakpoint can watch. For the user's own program,
+/// Returns the index of each kind of message that a breakpoint can watch. For the user's own program,
 /// these are the types that it has sent so far.
-pub fn message_choices(experiment: &Experiment) -> Vec<(usize, String)> {
+pub fn message_choices(experiment: &Experiment) -> Vec<Labeled<usize>> {
     let counts = presenter(experiment).message_counts(experiment);
-    let mut choices: Vec<(usize, String)> = Vec::new();
+    let mut choices: Vec<Labeled<usize>> = Vec::new();
     for (kind, listed) in message_kinds(experiment).iter().enumerate() {
         let label = labels::message(listed.algorithm, listed.kind);
         let label = with_instance_name(&experiment.instances()[listed.instance], label);
-        let is_new = choices.iter().all(|(_, other)| *other != label);
+        let is_new = choices.iter().all(|other| other.label != label);
         if is_new && counts.is_none_or(|counts| counts.get(kind).is_some_and(|count| *count > 0)) {
-            choices.push((kind, label));
+            choices.push(Labeled { value: kind, label });
         }
     }
     choices
@@ -80,8 +82,8 @@ pub fn promise_outcome_label(experiment: &Experiment, promise: &str, grade: Prom
     }
 }
 
-/// Returns the id of each promise that a breakpoint can watch, with a sentence that is true while it holds.
-pub fn promise_choices(experiment: &Experiment) -> Vec<(String, String)> {
+/// Returns the id of each promise that a breakpoint can watch. Its label is a sentence that is true while it holds.
+pub fn promise_choices(experiment: &Experiment) -> Vec<Labeled<String>> {
     let is_graded = |instance: &&Instance| {
         !instance.numbering.is_nested() || graded_members(experiment).any(|name| name == instance.name())
     };
@@ -90,7 +92,7 @@ pub fn promise_choices(experiment: &Experiment) -> Vec<(String, String)> {
         for promise in instance.promises() {
             let id = instance.qualify(promise.id);
             let label = promise_outcome_label(experiment, &id, PromiseOutcome::Kept);
-            choices.push((id, label));
+            choices.push(Labeled { value: id, label });
         }
     }
     choices
@@ -104,17 +106,17 @@ pub fn fact_label(label: &str) -> String {
     }
 }
 
-/// Returns the label and current value of each fact that a breakpoint can watch on `node`: "state",
+/// Returns each fact that a breakpoint can watch on `node`: "state",
 /// "caption", and the facts in the node's view. Both are in English, because breakpoints store them.
-pub fn fact_choices(experiment: &Experiment, node: u32) -> Vec<(String, String)> {
+pub fn fact_choices(experiment: &Experiment, node: u32) -> Vec<FactFrame> {
     if node as usize >= experiment.node_names.len() {
         return Vec::new();
     }
     let view = experiment.simulation.observe(NodeId(node), Detail::Full);
     let fact_labels = view.items.into_iter().filter_map(|item| match item {
-        Item::Fact(label, _) => Some(text::english_label(label)),
+        Item::Fact { label, .. } => Some(text::english_label(label)),
         _ => None,
     });
     let labels = ["state".to_owned(), "caption".to_owned()].into_iter().chain(fact_labels);
-    labels.filter_map(|label| fact_value(experiment, node, &label).map(|value| (label, value))).collect()
+    labels.filter_map(|label| fact_value(experiment, node, &label).map(|value| FactFrame { label, value })).collect()
 }

@@ -7,10 +7,12 @@
 //! nested instance have numbers from 10¹² on, so numbers give the order of events only within one instance.
 
 use netsplit_checker::Event;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::small::{self, Set};
-use netsplit_sim::trace::Kind;
+use netsplit_sim::trace::{NO_EVENT, Kind};
 use serde::Serialize;
 
+use crate::run::marks::EventMark;
 use crate::catalog::ids::EventKind;
 use crate::catalog::ids::StringId;
 use crate::check::grade::Grade;
@@ -29,8 +31,8 @@ pub const MAX_CHAIN_STEPS: usize = 12;
 pub const DEFAULT_LOOKBACK_EVENTS: u64 = 4_096;
 /// The interpreter's work after which a chain ends early (µs).
 const MAX_CHAIN_WORK: u64 = 500_000;
-/// [`key_event`] ignores a decision or a failure that is older than this (ns).
-const RECENT: u64 = 2_000_000_000;
+/// [`key_event`] ignores a decision or a failure that is older than this.
+const RECENT: Nanos = 2_000_000_000;
 const LOSS_CHECK_STEPS: u64 = 100_000;
 
 /// One event in a causal chain.
@@ -38,9 +40,9 @@ const LOSS_CHECK_STEPS: u64 = 100_000;
 pub struct CausalStep {
     /// The event number.
     pub event: u64,
-    /// The time of the event (ns).
-    pub time: u64,
-    /// The node's index, or `u32::MAX` for a fault and for an action that names no node.
+    /// The time of the event.
+    pub time: Nanos,
+    /// The node's index, or [`NO_NODE`](crate::NO_NODE) for a fault and for an action that names no node.
     pub node: u32,
     /// The node's name. Empty if there is no node.
     pub name: String,
@@ -50,7 +52,7 @@ pub struct CausalStep {
     pub message: Option<u8>,
     /// A description of the event, with the node as its implied subject.
     pub sentence: String,
-    /// The number of the event that caused this one, or 0 if there is none.
+    /// The number of the event that caused this one, or [`NO_EVENT`].
     pub cause: u64,
 }
 
@@ -82,7 +84,7 @@ pub struct CausalPast {
     /// The causal chain, oldest first, plus the replies that the node collected earlier in the same round. It
     /// ends with the event itself.
     pub chain: Vec<CausalStep>,
-    /// The cause of the chain's oldest step, or 0 if the chain is complete. Pass it to [`causal_chain`] to
+    /// The cause of the chain's oldest step, or [`NO_EVENT`] if the chain is complete. Pass it to [`causal_chain`] to
     /// continue.
     pub older: u64,
 }
@@ -106,14 +108,14 @@ pub fn causal_past(experiment: &Experiment, event: u64, from: u64) -> Option<Cau
         if is_cause || precedes_at_same_node {
             events.push(record.event);
             nodes_in_past.add(record.node);
-            if record.cause > 0 {
+            if record.cause != NO_EVENT {
                 causes.add(record.cause);
             }
         }
     }
     small::sort_by_key(&mut events, |event| *event);
     let mut chain = causal_chain(experiment, event, MAX_CHAIN_STEPS);
-    let older = chain.first().map_or(0, |step| step.cause);
+    let older = chain.first().map_or(NO_EVENT, |step| step.cause);
     add_earlier_replies(experiment, &window, &record, &mut chain);
     Some(CausalPast { event, events, of: window_len, chain, older })
 }
@@ -157,10 +159,18 @@ pub fn describe_events(experiment: &Experiment, events: &[u64]) -> Vec<CausalSte
     events.iter().filter_map(|event| Some(to_step(experiment, &window, window.event(*event)?))).collect()
 }
 
-/// Finds the event up to the cursor that is most worth explaining, with a sentence that says why. That is the
+/// An event that is worth explaining.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KeyEvent {
+    pub event: u64,
+    /// A sentence that says why.
+    pub reason: String,
+}
+
+/// Finds the event up to the cursor that is most worth explaining. That is the
 /// acknowledgment of a lost write, or else the latest violation. Failing that, it is a recent important decision or
 /// failure, or else the latest response, and the sentence is empty.
-pub fn key_event(experiment: &Experiment) -> Option<(u64, String)> {
+pub fn key_event(experiment: &Experiment) -> Option<KeyEvent> {
     let (checks, now) = (experiment.checks(), experiment.events());
     let completions = || {
         experiment.instance().history().records().iter().filter_map(|record| match record.entry {
@@ -172,20 +182,17 @@ pub fn key_event(experiment: &Experiment) -> Option<(u64, String)> {
         let loss = check_one(experiment, DURABLE, LOSS_CHECK_STEPS)
             .filter(|result| result.grade != Grade::Undecided)?;
         let (_, event) = completions().find(|(invoke, _)| loss.operations.first() == Some(invoke))?;
-        Some((event, translate("why-lost-write", &[])))
+        Some(KeyEvent { event, reason: translate("why-lost-write", &[]) })
     };
-    let latest = |marks: Vec<(u64, u64)>| marks.iter().rposition(|(event, _)| *event <= now);
-    let anomaly = || checks.finding(latest(checks.violations())?).map(|it| (it.event, it.sentence));
+    let latest = |marks: Vec<EventMark>| marks.iter().rposition(|mark| mark.event <= now);
+    let anomaly = || checks.finding(latest(checks.violations())?).map(|it| KeyEvent { event: it.event, reason: it.sentence });
     let invariant = || {
         checks
             .invariant_violation(latest(checks.invariant_violation_marks())?)
-            .map(|it| (it.event, it.sentence))
+            .map(|it| KeyEvent { event: it.event, reason: it.sentence })
     };
     let notable = || {
-        Some((
-            recent_notable_event(experiment).or_else(|| Some(completions().next_back()?.1))?,
-            String::new(),
-        ))
+        Some(KeyEvent { event: recent_notable_event(experiment).or_else(|| Some(completions().next_back()?.1))?, reason: String::new() })
     };
     lost_write().or_else(anomaly).or_else(invariant).or_else(notable)
 }
@@ -201,8 +208,8 @@ fn recent_notable_event(experiment: &Experiment) -> Option<u64> {
     notable.last().map(|record| record.source)
 }
 
-/// Finds the last event that a node of any instance has at this time (ns).
-pub fn event_at(experiment: &Experiment, node: u32, time: u64) -> Option<u64> {
+/// Finds the last event that a node of any instance has at this time.
+pub fn event_at(experiment: &Experiment, node: u32, time: Nanos) -> Option<u64> {
     let mut replay = Replay::before_time(experiment, time.max(1));
     if time > 0 {
         replay.run(experiment, time - 1, u64::MAX);
@@ -254,7 +261,7 @@ fn add_earlier_replies(
         let (mut path, mut ancestor) = (vec![record.event], record.cause);
         while is_after_request(ancestor) && path.len() < MAX_CHAIN_STEPS {
             path.push(ancestor);
-            ancestor = window.event(ancestor).map_or(0, |record| record.cause);
+            ancestor = window.event(ancestor).map_or(NO_EVENT, |record| record.cause);
         }
         if ancestor == request {
             reply_events.extend(path.into_iter().map(|event| (event, ())));

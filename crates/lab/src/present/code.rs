@@ -6,6 +6,7 @@ use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::systems::maelstrom::text::displayable;
 use netsplit_protocols::systems::maelstrom::{Journal, LogLine, NodeCrash, Testbed, Transfer};
 use netsplit_scenario::MessageName;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::Simulation;
 
 pub use netsplit_protocols::systems::maelstrom::interpreter::{CrashKind, Level, Location};
@@ -19,8 +20,8 @@ const MAX_MESSAGE_CHARS: usize = 4_096;
 /// One entry of the console.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConsoleLine {
-    /// The time at which it was printed (ns).
-    pub time: u64,
+    /// The time at which it was printed.
+    pub time: Nanos,
     /// The number of that event.
     pub event: u64,
     /// The index of the node.
@@ -39,8 +40,8 @@ pub struct ConsoleLine {
 /// A failure of the program, which stopped its node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CodeCrash {
-    /// The time of the failure (ns).
-    pub time: u64,
+    /// The time of the failure.
+    pub time: Nanos,
     /// The number of the event during which the program failed. The node goes down in the next one.
     pub event: u64,
     /// The index of the node.
@@ -120,14 +121,21 @@ pub fn is_immune(experiment: &Experiment, node: u32) -> bool {
     code::testbed(experiment).is_some_and(|testbed| node >= testbed.directory().server_count)
 }
 
-/// Returns the fields of a message's body, each with its value as JSON. The list is empty unless the message is in
+/// A field of a message's body.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BodyField {
+    pub name: String,
+    pub json: String,
+}
+
+/// Returns the fields of a message's body. The list is empty unless the message is in
 /// flight in a run of the user's code.
-pub fn message_body(experiment: &Experiment, message: &MessageFrame) -> Vec<(String, String)> {
+pub fn message_body(experiment: &Experiment, message: &MessageFrame) -> Vec<BodyField> {
     code::testbed(experiment)
         .map_or_else(Vec::new, |testbed| on_demand!(part::MAELSTROM, body_fields(testbed, message)))
 }
 
-fn body_fields(testbed: &Testbed, message: &MessageFrame) -> Vec<(String, String)> {
+fn body_fields(testbed: &Testbed, message: &MessageFrame) -> Vec<BodyField> {
     const MAX_FIELDS: usize = 50;
     let count = message.id.parse::<MessageName>().map_or(0, |name| name.nth);
     let wanted = (message.from, message.to, message.sent, count, message.kind);
@@ -137,5 +145,5 @@ fn body_fields(testbed: &Testbed, message: &MessageFrame) -> Vec<(String, String
     let body = found.and_then(|found| Some(testbed.packet(&found)?.body())).unwrap_or_default();
     let safe = |text: &str| displayable(text, MAX_MESSAGE_CHARS);
     let fields = body.as_object().into_iter().flatten().take(MAX_FIELDS);
-    fields.map(|(name, value)| (safe(name), safe(&value.to_string()))).collect()
+    fields.map(|(name, value)| BodyField { name: safe(name), json: safe(&value.to_string()) }).collect()
 }

@@ -1,11 +1,12 @@
 //! Shows what an event changed in a node, by replaying the run and comparing the node's state before and
 //! after.
 
+use netsplit_sim::time::Nanos;
 use serde::Serialize;
 
 use crate::i18n::text::translate;
 use crate::present::event_log::SentenceParts;
-use crate::present::frame::{NodeFrame, inspect_node};
+use crate::present::frame::{TreeRowFrame, TableRowFrame, QueueFrame, TableFrame, TreeFrame, WritesFrame, CellFrame, NodeFrame, inspect_node};
 use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
@@ -15,8 +16,8 @@ use crate::run::time_travel::replay::Replay;
 pub struct NodeDiff {
     /// The event number.
     pub event: u64,
-    /// The time of the event (ns).
-    pub time: u64,
+    /// The time of the event.
+    pub time: Nanos,
     /// A description of the event, with the node as its implied subject.
     pub sentence: String,
     /// The fields that changed, in the inspector's order.
@@ -119,33 +120,33 @@ fn labeled_values(frame: &NodeFrame) -> Vec<(String, String)> {
         other => other.to_owned(),
     };
     let mut values = vec![(translate("field-state", &[]), state), (String::new(), frame.caption.clone())];
-    values.extend(frame.facts.iter().cloned());
+    values.extend(frame.facts.iter().map(|fact| (fact.label.clone(), fact.value.clone())));
     if !frame.cells.is_empty() {
         let cells = frame
             .cells
             .iter()
-            .map(|(label, _, committed)| if *committed { label.clone() } else { format!("({label})") });
+            .map(|CellFrame { label, is_committed: committed, .. }| if *committed { label.clone() } else { format!("({label})") });
         let cells_title = &frame.cells_title;
         let cells_label =
             if cells_title.is_empty() { translate("field-log", &[]) } else { cells_title.clone() };
         values.push((cells_label, cells.collect::<Vec<_>>().join(" ")));
     }
-    if let Some((busy, waiting, _)) = frame.queue {
+    if let Some(QueueFrame { in_service: busy, waiting, .. }) = frame.queue {
         values.push((translate("field-queue", &[]), format!("{busy} + {waiting}")));
     }
-    for (title, rows) in &frame.tables {
-        values.extend(rows.iter().map(|(label, value, _)| (format!("{title}: {label}"), value.clone())));
+    for TableFrame { title, rows } in &frame.tables {
+        values.extend(rows.iter().map(|TableRowFrame { label, value, .. }| (format!("{title}: {label}"), value.clone())));
     }
-    for (title, rows) in &frame.trees {
+    for TreeFrame { title, rows } in &frame.trees {
         let mut path: Vec<&str> = Vec::new();
-        for (depth, label, value, _) in rows {
+        for TreeRowFrame { depth, label, value, .. } in rows {
             path.truncate(usize::from(*depth));
             path.push(label.trim_matches('/'));
             values.push((format!("{title}: {}", path.join("/")), value.clone()));
         }
     }
     if let Some(internals) = &frame.internals {
-        let (written, unsynced) = internals.writes;
+        let WritesFrame { total: written, unsynced } = internals.writes;
         values.push((translate("field-writes", &[]), written.to_string()));
         values.push((translate("field-unsynced", &[]), unsynced.to_string()));
     }

@@ -44,8 +44,8 @@ pub(super) trait Presenter {
         Vec::new()
     }
 
-    /// A line of the exported history, for an operation without a key. `kind` is its Jepsen `type`.
-    fn keyless_history_line(&self, _run: &Experiment, _record: &Record, _kind: &str) -> Option<String> {
+    /// A line of the exported history, for an operation without a key.
+    fn keyless_history_line(&self, _run: &Experiment, _record: &Record) -> Option<String> {
         None
     }
 
@@ -101,8 +101,8 @@ impl Presenter for DesignPresenter {
 struct CodePresenter;
 
 impl Presenter for CodePresenter {
-    fn keyless_history_line(&self, run: &Experiment, record: &Record, kind: &str) -> Option<String> {
-        Some(on_demand!(part::MAELSTROM, export::code::history_line(run, record, kind)).unwrap_or_default())
+    fn keyless_history_line(&self, run: &Experiment, record: &Record) -> Option<String> {
+        Some(on_demand!(part::MAELSTROM, export::code::history_line(run, record)).unwrap_or_default())
     }
 
     fn message_counts<'a>(&self, run: &'a Experiment) -> Option<&'a [u64]> {

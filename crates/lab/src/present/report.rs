@@ -5,9 +5,12 @@
 
 use std::collections::BTreeMap;
 
+use netsplit_sim::time::Nanos;
 use netsplit_on_demand::{on_demand, part};
 use serde::Serialize;
 
+use crate::run::timeline::LeaderHit;
+use crate::run::marks::EventMark;
 use crate::catalog::declarations::ENGINE_SEMANTICS;
 use crate::check::assumptions::describe_unmet_assumption;
 use crate::check::grade::Grade;
@@ -38,8 +41,8 @@ pub struct Report {
     pub algorithm: String,
     /// The seed, formatted as in the scenario.
     pub seed: String,
-    /// Simulated time (ns).
-    pub time_ns: u64,
+    /// Simulated time.
+    pub time_ns: Nanos,
     /// Why the run stopped: "duration" at its end, "until" before its end, or a description of the limit that
     /// it hit, such as "more than 200,000,000 events".
     pub ended: String,
@@ -67,8 +70,8 @@ pub struct Report {
 /// A fault on `"leader"` and the node that it hit.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct LeaderFault {
-    /// The fault's start time (ns).
-    pub at_ns: u64,
+    /// The fault's start time.
+    pub at_ns: Nanos,
     /// The node that was the leader.
     pub node: String,
     /// A short description of the fault.
@@ -136,9 +139,9 @@ pub struct Verdict {
     pub verdict: Grade,
     /// The number of violations found, such as stale reads or lost writes.
     pub number: u64,
-    /// The time of the first violation (ns).
+    /// The time of the first violation.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub first_ns: Option<u64>,
+    pub first_ns: Option<Nanos>,
     /// A description of the checker's findings, or `None` if it would only repeat `sentence`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub found: Option<String>,
@@ -214,7 +217,7 @@ pub(crate) fn build_report(experiment: &Experiment, scope: Scope) -> (Report, Ve
 }
 
 fn leader_faults(experiment: &Experiment) -> Vec<LeaderFault> {
-    let hits = experiment.timeline.leader_hits.iter().map(|(entry, node)| LeaderFault {
+    let hits = experiment.timeline.leader_hits.iter().map(|LeaderHit { entry, node }| LeaderFault {
         at_ns: experiment.timeline.entries[*entry].at,
         node: experiment.node_name(node.0),
         label: timeline_entry_label(experiment, *entry as u32, LabelStyle::Notation),
@@ -264,7 +267,7 @@ fn to_verdict(experiment: &Experiment, mut result: CheckResult) -> Verdict {
         promised: result.promised,
         assuming: result.assuming,
         number: result.number,
-        first_ns: result.first.map(|(_, time)| time),
+        first_ns: result.first.map(|EventMark { time, .. }| time),
     }
 }
 

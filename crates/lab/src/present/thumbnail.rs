@@ -1,13 +1,15 @@
 //! Picks the frame that best represents a run in a thumbnail.
 
+use netsplit_sim::time::Nanos;
+
 use crate::present::frame::Frame;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::bookmark::{default_opening_time, first_scheduled_time};
 
-/// The delay from the first fault or action to the start of the search (ns).
-const SEARCH_DELAY: u64 = 200_000_000;
-/// The length of the search (ns).
-const SEARCH_DURATION: u64 = 1_000_000_000;
+/// The delay from the first fault or action to the start of the search.
+const SEARCH_DELAY: Nanos = 200_000_000;
+/// The length of the search.
+const SEARCH_DURATION: Nanos = 1_000_000_000;
 /// The number of evenly spaced frames to consider.
 const CANDIDATES: u64 = 40;
 /// Messages in flight beyond this number do not make a frame better.

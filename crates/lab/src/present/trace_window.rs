@@ -140,18 +140,18 @@ impl TraceWindow {
 /// Describes an observation. Returns `None` for the kinds that other records already cover.
 fn describe_observation(experiment: &Experiment, observation: &Observation) -> Option<String> {
     Some(match &observation.kind {
-        ObservationKind::Note(..) | ObservationKind::Fault(..) | ObservationKind::NoEffect(_) => {
+        ObservationKind::Note { .. } | ObservationKind::Fault { .. } | ObservationKind::NoEffect(_) => {
             observation_sentence(experiment, observation)?
         }
-        ObservationKind::Invoke(operation, _) => {
+        ObservationKind::Invoke { operation, .. } => {
             let label = labels::operation(operation.function, operation.key);
             translate("step-invoke", &[("what", label)])
         }
-        ObservationKind::Complete(_, Outcome::Ok(_), _) => translate("step-answered", &[]),
-        ObservationKind::Complete(..) => translate("step-failed", &[]),
+        ObservationKind::Complete { outcome: Outcome::Ok(_), .. } => translate("step-answered", &[]),
+        ObservationKind::Complete { .. } => translate("step-failed", &[]),
         ObservationKind::Started
         | ObservationKind::Exited(_)
-        | ObservationKind::Lost(..)
+        | ObservationKind::Lost { .. }
         | ObservationKind::Violation(_) => return None,
     })
 }

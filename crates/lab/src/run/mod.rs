@@ -17,6 +17,7 @@ pub mod figure_defaults;
 pub mod import;
 pub(crate) mod instance;
 pub(crate) mod kubernetes;
+pub mod marks;
 pub(crate) mod monitoring;
 pub mod monitors;
 pub(crate) mod numbering;

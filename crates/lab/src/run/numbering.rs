@@ -106,10 +106,10 @@ impl Numbering {
         observation.event = self.event(observation.event);
         observation.node.0 = self.node(observation.node.0);
         match &mut observation.kind {
-            ObservationKind::Lost(receiver, kind) => {
+            ObservationKind::Lost { receiver, message_kind: kind } => {
                 (receiver.0, *kind) = (self.node(receiver.0), self.kind(*kind))
             }
-            ObservationKind::Note(text, _) => {
+            ObservationKind::Note { text, .. } => {
                 for (_, arg) in &mut text.args {
                     if let Arg::Node(node) = arg {
                         *node = self.node(*node);

@@ -7,7 +7,7 @@
 //! to it.
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_protocols::registry::Algorithm;
+use netsplit_protocols::registry::{ServerCount, Algorithm};
 use netsplit_scenario::design::DesignNodes;
 use netsplit_scenario::{Problems, Scenario};
 use netsplit_sim::Simulation;
@@ -109,7 +109,7 @@ struct BuiltInRunner;
 impl Runner for BuiltInRunner {
     fn build(&self, scenario: &Scenario, algorithm: &'static Algorithm) -> Assembly {
         let mut assembly = Assembly::single(algorithm, setup::build(scenario, algorithm));
-        let (.., default_nodes) = algorithm.nodes;
+        let ServerCount { default: default_nodes, .. } = algorithm.nodes;
         assembly.instances[MAIN_INSTANCE].apply_size_limits(scenario.system.nodes.unwrap_or(default_nodes));
         assembly
     }

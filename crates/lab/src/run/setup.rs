@@ -5,13 +5,13 @@
 
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::workload::{Arrivals, Workload};
-use netsplit_protocols::registry::{self, Algorithm, Setup};
+use netsplit_protocols::registry::{ServerCount, FormerMessage, NodeZone, self, Algorithm, Setup};
 use netsplit_scenario::document::MessageLatencies;
 use netsplit_scenario::{
     Distribution, Mode, Params, Problem, ProblemMessage, Problems, Scenario, System, Transport,
 };
 use netsplit_sim::declare::{MessageKind, Settings};
-use netsplit_sim::network::{self, LatencyOverride, Network, Profile};
+use netsplit_sim::network::{DirectedLink, self, LatencyOverride, Network, Profile};
 use netsplit_sim::small::Map;
 use netsplit_sim::{NodeId, Simulation};
 
@@ -50,7 +50,7 @@ pub(crate) fn system_setup(scenario: &Scenario, algorithm: &'static Algorithm) -
         (node.clone(), resolve_settings(algorithm.params, &[&system.params, &params]))
     };
     let overrides = system.overrides.iter().map(own_settings).collect();
-    let (_, _, default_nodes) = algorithm.nodes;
+    let ServerCount { default: default_nodes, .. } = algorithm.nodes;
     let zones = scenario.topology.zones.iter().enumerate();
     Setup {
         seed: scenario.seed.value(),
@@ -62,7 +62,7 @@ pub(crate) fn system_setup(scenario: &Scenario, algorithm: &'static Algorithm) -
         network: build_network(scenario, &|_| None),
         // Zone 0 is for the nodes that the scenario assigns to no zone.
         zones: zones
-            .flat_map(|(index, zone)| zone.nodes.iter().map(move |node| (node.clone(), index as u16 + 1)))
+            .flat_map(|(index, zone)| zone.nodes.iter().map(move |node| NodeZone { node: node.clone(), zone: index as u16 + 1 }))
             .collect(),
         workload: build_workload(scenario),
     }
@@ -169,7 +169,7 @@ fn latency_overrides(latencies: &MessageLatencies, system: &System) -> Vec<Laten
     let Some(algorithm) = registry::find(&system.pattern, &system.algorithm) else { return Vec::new() };
     let override_for = |(kind, message): (u8, &MessageKind)| {
         let by_former_name = || {
-            let (old_name, _) = algorithm.former.iter().find(|(_, new_name)| *new_name == message.label)?;
+            let old_name = &algorithm.former.iter().find(|former| former.successor == Some(message.label))?.name;
             latencies.get(*old_name)
         };
         let latency = latencies.get(message.label).or_else(by_former_name)?;
@@ -248,7 +248,7 @@ fn add_link_profiles(network: &mut Network, scenario: &Scenario, node_index: &dy
                 profile.transport = resolve_transport(transport, &scenario.system);
             }
             network.profiles.push(profile);
-            by_link.insert((from, to), network.profiles.len() as u16 - 1);
+            by_link.insert(DirectedLink { from, to }, network.profiles.len() as u16 - 1);
         }
     }
     network.by_link = by_link;
@@ -350,7 +350,7 @@ mod tests {
             experiment.simulation.run(scenario.duration.0, u64::MAX);
             experiment.simulation.drain(&mut observations);
             let invocations = observations.iter().filter(|observation| {
-                matches!(observation.kind, netsplit_sim::history::ObservationKind::Invoke(..))
+                matches!(observation.kind, netsplit_sim::history::ObservationKind::Invoke { .. })
             });
             for invocation in invocations {
                 let name = experiment.node_name(invocation.node.0);

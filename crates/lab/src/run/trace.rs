@@ -11,12 +11,11 @@ use netsplit_sim::instance::NestedObservation;
 use netsplit_sim::small;
 use netsplit_sim::trace::{Kind, Record};
 
+pub use netsplit_sim::trace::{NO_EVENT, NO_NODE};
+
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
 use crate::run::numbering::EVENTS_PER_INSTANCE;
-
-/// The `node` of a record for a fault or for an action that names no node, and the `peer` of a record that has no other node.
-pub(crate) const NO_NODE: u32 = u32::MAX;
 
 /// An engine's [`Record`], with the [numbers](super::numbering) of the whole run.
 #[derive(Clone, Copy, Debug)]
@@ -26,7 +25,7 @@ pub(crate) struct TraceRecord {
     pub sent: u64,
     pub node: u32,
     pub peer: u32,
-    /// The event that caused this one, or 0 if there is none. It may belong to another instance.
+    /// The event that caused this one, or [`NO_EVENT`]. It may belong to another instance.
     pub cause: u64,
     pub kind: Kind,
     /// The kind of message, if the event involves one.

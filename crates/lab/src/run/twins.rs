@@ -9,6 +9,7 @@
 use netsplit_scenario::names::NameSet;
 use netsplit_scenario::twins::{identity, twin_name};
 use netsplit_scenario::{Duration, Fault, Problems, Scenario, Target};
+use netsplit_sim::core::TwinPair;
 use netsplit_sim::fault::FaultType;
 use netsplit_sim::{NodeId, Simulation, twins};
 
@@ -60,7 +61,7 @@ pub(super) fn with_other_twins(experiment: &Experiment) -> Option<Experiment> {
         .core()
         .twin_pairs()
         .iter()
-        .map(|(original, _)| &experiment.node_names[original.index()]);
+        .map(|TwinPair { original, .. }| &experiment.node_names[original.index()]);
     if reserved.eq(byzantine_servers(&experiment.scenario).iter()) {
         return None;
     }
@@ -74,7 +75,7 @@ pub(super) fn with_other_twins(experiment: &Experiment) -> Option<Experiment> {
         reopened.seek(experiment.now());
     }
     let renumber = |mut breakpoint: Breakpoint| {
-        if let StopCondition::Event(_, Some(node)) | StopCondition::Fact(node, ..) = &mut breakpoint.at {
+        if let StopCondition::Event { node: Some(node), .. } | StopCondition::Fact { node, .. } = &mut breakpoint.at {
             *node = node_index(reopened.simulation.as_ref(), &experiment.node_name(*node))?;
         }
         Some(breakpoint)

@@ -1,5 +1,6 @@
 //! Editing the past creates a branch. The old timeline is kept, and a link carries both.
 
+use netsplit_lab::run::branches::Edited;
 use netsplit_lab::catalog::declarations::{catalog, owned_catalog};
 use netsplit_lab::catalog::defaults::default_scenario;
 use netsplit_lab::run::experiment::bookmark::matches_saved_hash;
@@ -124,7 +125,7 @@ proptest! {
                 2 | 3 if experiment.now() < END => {
                     let fault = fault(experiment, kind, node, lasts);
                     let (now, frontier, branch_count) = (experiment.now(), experiment.frontier(), branches.list().len());
-                    let (_, id) = branches.edit(|experiment| experiment.inject(fault)).expect("valid");
+                    let Edited { new_branch: id, .. } = branches.edit(|experiment| experiment.inject(fault)).expect("valid");
                     // An edit at the frontier has no future to preserve, so it creates no branch.
                     assert_eq!(id.is_some(), now < frontier);
                     assert_eq!(branches.list().len(), branch_count + usize::from(id.is_some()));
@@ -177,7 +178,7 @@ fn branches_can_be_renamed_and_deleted() {
     for at in [2_000_000_000, 1_000_000_000] {
         branches.current_mut().seek(at);
         let crash = fault(branches.current(), "crash", 0, 100);
-        ids.extend(branches.edit(|experiment| experiment.inject(crash)).expect("valid").1);
+        ids.extend(branches.edit(|experiment| experiment.inject(crash)).expect("valid").new_branch);
         branches.current_mut().seek(END);
     }
     let list = branches.list();

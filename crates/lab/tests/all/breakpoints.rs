@@ -38,7 +38,7 @@ fn a_saved_breakpoint_still_matches_a_state_by_its_former_wording() {
     scenario.duration = Duration(END);
     let mut experiment = Experiment::open(&scenario).expect("valid");
     let mut stops_at =
-        |state: &str| stops(&mut experiment, StopCondition::Fact(1, "state".to_owned(), state.to_owned()));
+        |state: &str| stops(&mut experiment, StopCondition::Fact { node: 1, label: "state".to_owned(), value: state.to_owned() });
     let expected = stops_at("Spreading");
     assert!(!expected.is_empty());
     assert_eq!(stops_at("Spreads it"), expected);
@@ -60,7 +60,7 @@ fn a_run_stops_at_times_events_and_messages() {
     assert_eq!(experiment.trace_hash(), reference.trace_hash(), "breakpoints must not change the run");
     // The crash stops the run at its start and its end, and does so again on a second pass.
     for _ in 0..2 {
-        let faults: Vec<u64> = stops(&mut experiment, StopCondition::Event("fault".to_owned(), None))
+        let faults: Vec<u64> = stops(&mut experiment, StopCondition::Event { kind: "fault".to_owned(), node: None })
             .iter()
             .map(|stop| stop.1)
             .collect();
@@ -74,8 +74,8 @@ fn a_run_stops_at_times_events_and_messages() {
         .map(|entry| (entry.event, entry.time))
         .collect();
     assert!(!notable.is_empty());
-    assert_eq!(stops(&mut experiment, StopCondition::Event("notable".to_owned(), None)), notable);
-    let starts = stops(&mut experiment, StopCondition::Event("start".to_owned(), Some(0)));
+    assert_eq!(stops(&mut experiment, StopCondition::Event { kind: "notable".to_owned(), node: None }), notable);
+    let starts = stops(&mut experiment, StopCondition::Event { kind: "start".to_owned(), node: Some(0) });
     // Only the restart counts, because the initial start precedes the cursor.
     assert_eq!(starts.iter().map(|stop| stop.1).collect::<Vec<_>>(), [4_000_000_000]);
     // A message breakpoint stops at every arrival.
@@ -102,7 +102,7 @@ fn a_condition_stops_the_run_when_it_becomes_true() {
     let mut experiment = raft();
     let leader_times: Vec<u64> = (0..5)
         .flat_map(|node| {
-            stops(&mut experiment, StopCondition::Fact(node, "state".to_owned(), "Leader".to_owned()))
+            stops(&mut experiment, StopCondition::Fact { node, label: "state".to_owned(), value: "Leader".to_owned() })
         })
         .map(|stop| stop.1)
         .collect();
@@ -120,17 +120,13 @@ fn a_condition_stops_the_run_when_it_becomes_true() {
         },
         elected
     );
-    let crashed = stops(&mut experiment, StopCondition::Fact(0, "state".to_owned(), "crashed".to_owned()));
+    let crashed = stops(&mut experiment, StopCondition::Fact { node: 0, label: "state".to_owned(), value: "crashed".to_owned() });
     assert_eq!(crashed.iter().map(|stop| stop.1).collect::<Vec<_>>(), [3_000_000_000]);
     // A metric is evaluated at each sample, and stops the run only when it crosses the threshold.
-    let crossings = stops(&mut experiment, StopCondition::Metric("ok".to_owned(), true, 40.5));
+    let crossings = stops(&mut experiment, StopCondition::Metric { id: "ok".to_owned(), above: true, threshold: 40.5 });
     assert_eq!(crossings.len(), 1);
     // The event budget of each call does not affect where the run stops.
-    experiment.stop_conditions_mut().set_breakpoints(vec![Breakpoint::new(StopCondition::Metric(
-        "ok".to_owned(),
-        true,
-        40.5,
-    ))]);
+    experiment.stop_conditions_mut().set_breakpoints(vec![Breakpoint::new(StopCondition::Metric { id: "ok".to_owned(), above: true, threshold: 40.5 })]);
     experiment.seek(0);
     let mut stopped = Vec::new();
     while !experiment.finished() {
@@ -195,12 +191,12 @@ fn valid_breakpoints_round_trip_and_invalid_ones_are_dropped() {
     let experiment = raft();
     let conditions = [
         StopCondition::At(2_000_000_123),
-        StopCondition::Event("failed".to_owned(), None),
-        StopCondition::Event("start".to_owned(), Some(2)),
+        StopCondition::Event { kind: "failed".to_owned(), node: None },
+        StopCondition::Event { kind: "start".to_owned(), node: Some(2) },
         StopCondition::Message(1),
-        StopCondition::Metric("failed".to_owned(), true, 12.5),
-        StopCondition::Metric("ok".to_owned(), false, -3.0),
-        StopCondition::Fact(1, "term".to_owned(), "3".to_owned()),
+        StopCondition::Metric { id: "failed".to_owned(), above: true, threshold: 12.5 },
+        StopCondition::Metric { id: "ok".to_owned(), above: false, threshold: -3.0 },
+        StopCondition::Fact { node: 1, label: "term".to_owned(), value: "3".to_owned() },
     ];
     for condition in conditions {
         for on in [true, false] {
@@ -222,13 +218,13 @@ fn valid_breakpoints_round_trip_and_invalid_ones_are_dropped() {
     for condition in [
         StopCondition::At(0),
         StopCondition::At(u64::MAX),
-        StopCondition::Event("start".to_owned(), Some(99)),
+        StopCondition::Event { kind: "start".to_owned(), node: Some(99) },
         StopCondition::Message(200),
-        StopCondition::Metric(long.clone(), true, 1.0),
-        StopCondition::Metric("ok".to_owned(), true, f64::INFINITY),
-        StopCondition::Metric("ok".to_owned(), true, f64::NAN),
-        StopCondition::Fact(99, "term".to_owned(), "3".to_owned()),
-        StopCondition::Fact(1, "term".to_owned(), long),
+        StopCondition::Metric { id: long.clone(), above: true, threshold: 1.0 },
+        StopCondition::Metric { id: "ok".to_owned(), above: true, threshold: f64::INFINITY },
+        StopCondition::Metric { id: "ok".to_owned(), above: true, threshold: f64::NAN },
+        StopCondition::Fact { node: 99, label: "term".to_owned(), value: "3".to_owned() },
+        StopCondition::Fact { node: 1, label: "term".to_owned(), value: long },
     ] {
         assert_eq!(breakpoints::to_spec(&experiment, &Breakpoint::new(condition)), None);
     }

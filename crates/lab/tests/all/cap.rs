@@ -1,6 +1,6 @@
 //! Measures the consistency and availability that a partition costs, in systems where the answer is known.
 
-use netsplit_lab::batch::cap::{CapAnalysis, Measurement};
+use netsplit_lab::batch::cap::{RequestTotals, CapAnalysis, Measurement};
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::{Experiment, GivenUp};
 use netsplit_testkit::stories::story;
@@ -27,7 +27,7 @@ fn raft_gives_up_availability_and_anti_entropy_gives_up_consistency() {
     assert_eq!(cut.unavailable_servers, cut.sides[1].servers);
     assert_eq!(cut.violations, 0);
     assert!(cut.sides[0].servers.len() > cut.sides[1].servers.len() && cut.live == 5, "{cut:?}");
-    let (requested, answered) = cut.request_counts();
+    let RequestTotals { sent: requested, succeeded: answered } = cut.request_counts();
     assert!(answered > 0 && answered < requested, "{cut:?}");
     // The analysis also runs the same seed, clients and faults with a setting that stays available.
     let available =
@@ -39,7 +39,7 @@ fn raft_gives_up_availability_and_anti_entropy_gives_up_consistency() {
     let cut = &runs[0].partitions[0];
     assert_eq!(cut.given_up, GivenUp::Consistency, "{cut:?}");
     assert!(cut.unavailable_servers.is_empty() && cut.live == 5, "{cut:?}");
-    let (requested, answered) = cut.request_counts();
+    let RequestTotals { sent: requested, succeeded: answered } = cut.request_counts();
     assert!(requested > 50 && requested == answered, "{cut:?}");
     assert!(
         cut.differing.is_some_and(|keys| keys > 0) && cut.converged.is_some_and(|time| time > 0),
@@ -49,7 +49,7 @@ fn raft_gives_up_availability_and_anti_entropy_gives_up_consistency() {
     assert_eq!(stronger.partitions[0].given_up, GivenUp::Availability, "{stronger:?}");
     // Without faults, the stronger setting costs latency (the "else" case of PACELC).
     assert!(stronger.without_faults.write > runs[0].without_faults.write, "{runs:?}");
-    assert_eq!(stronger.without_faults.violations.0, 0);
+    assert_eq!(stronger.without_faults.violations.violations, 0);
 }
 
 #[test]

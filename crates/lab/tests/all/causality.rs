@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use netsplit_lab::run::marks::Period;
 use netsplit_lab::Experiment;
 use netsplit_lab::present::causality;
-use netsplit_lab::present::spacetime::{
+use netsplit_lab::present::spacetime::{VectorEntry, ClockSample, 
     EventDot, LogicalTime, SpaceTime, SpaceTimeBuilder, lane_index, space_time,
 };
 use netsplit_lab::scenario::{Duration, Fault, Scenario, Target};
@@ -93,7 +94,7 @@ fn logical_clocks_agree_with_happens_before() {
         let clocks: Vec<(u64, LogicalTime)> =
             samples.iter().map(|dot| (dot.event, clock_of(dot.event))).collect();
         let count_for = |clock: &LogicalTime, node: u32| {
-            clock.vector.iter().find(|(other, _)| *other == node).map_or(0, |(_, count)| *count)
+            clock.vector.iter().find(|VectorEntry { node: other, .. }| *other == node).map_or(0, |VectorEntry { events: count, .. }| *count)
         };
         for ((a, clock_a), dot) in clocks.iter().zip(&samples) {
             for (b, clock_b) in &clocks {
@@ -157,11 +158,11 @@ fn lanes_show_downtime_pauses_and_clocks() {
     assert_eq!(diagram.lanes.len(), 8);
     for (index, lane) in diagram.lanes.iter().enumerate() {
         assert_eq!((lane.started, lane_index(&diagram.lanes, lane.node)), (Some(0), index), "{}", lane.name);
-        assert_eq!(lane.down, [(800_000_000, 1_100_000_000)], "{}", lane.name);
-        assert_eq!(lane.paused, [(1_500_000_000, 1_700_000_000)], "{}", lane.name);
-        assert!(lane.clock.iter().all(|(time, reading)| time == reading) && lane.clock.len() == 9);
+        assert_eq!(lane.down, [Period { from: 800_000_000, to: 1_100_000_000 }], "{}", lane.name);
+        assert_eq!(lane.paused, [Period { from: 1_500_000_000, to: 1_700_000_000 }], "{}", lane.name);
+        assert!(lane.clock.iter().all(|ClockSample { time, reading }| time == reading) && lane.clock.len() == 9);
     }
     let partial = space_time(&experiment, 900_000_000, 1_600_000_000, usize::MAX);
-    assert_eq!(partial.lanes[0].down, [(900_000_000, 1_100_000_000)]);
-    assert_eq!(partial.lanes[0].paused, [(1_500_000_000, 1_600_000_000)]);
+    assert_eq!(partial.lanes[0].down, [Period { from: 900_000_000, to: 1_100_000_000 }]);
+    assert_eq!(partial.lanes[0].paused, [Period { from: 1_500_000_000, to: 1_600_000_000 }]);
 }

@@ -24,9 +24,9 @@ fn latency_from_the_intended_start_gets_a_line_only_if_it_differs() {
     scenario.faults.push(pause);
     let lines = lines(&scenario);
     assert_eq!(lines.len(), 3);
-    let max = |index: usize| lines[index].1.iter().flatten().copied().fold(0.0, f64::max);
+    let max = |index: usize| lines[index].values.iter().flatten().copied().fold(0.0, f64::max);
     assert!(max(2) > 1500.0 && max(1) < max(2), "{} and {}", max(1), max(2));
-    assert!(lines[1].1.iter().zip(&lines[2].1).all(|(p99, intended)| intended >= p99), "{lines:?}");
+    assert!(lines[1].values.iter().zip(&lines[2].values).all(|(p99, intended)| intended >= p99), "{lines:?}");
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Runs the checkers on scenarios that are known to keep or to violate their guarantees.
 
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::check::promises;
 use netsplit_lab::check::promises::{CheckResult, DEFAULT_STEP_BUDGET};
 use netsplit_lab::i18n::text;
@@ -76,7 +77,7 @@ fn partitioned_replicas_serve_stale_reads_and_converge() {
     let linearizable = result(&results, "linearizable");
     assert_eq!((linearizable.grade, linearizable.number), (Grade::NeverPromised, 2));
     assert_eq!(linearizable.operations.len(), 3, "two writes and the read");
-    assert!((6.9e9..7.1e9).contains(&(linearizable.first.expect("a first violation").1 as f64)));
+    assert!((6.9e9..7.1e9).contains(&(linearizable.first.expect("a first violation").time as f64)));
     // No session saw an older value after a newer one, and a valid order exists if real time is ignored.
     for id in ["sequential", "monotonic_reads", "read_your_writes"] {
         assert_eq!(result(&results, id).grade, Grade::Kept, "{id}");
@@ -189,7 +190,7 @@ fn liveness_violations_are_counted_and_excused_only_by_broken_assumptions() {
     let no_majority = raft(60, vec![apart, cut]);
     assert_eq!((no_majority.grade, no_majority.number), (Grade::AssumptionBroken, 1), "{no_majority:?}");
     assert!(
-        no_majority.first.is_some_and(|(_, time)| (4_500_000_000..7_000_000_000).contains(&time)),
+        no_majority.first.is_some_and(|EventMark { time, .. }| (4_500_000_000..7_000_000_000).contains(&time)),
         "{no_majority:?}"
     );
     let timers = |min: &str, max: &str, heartbeat: &str| {

@@ -4,7 +4,7 @@ use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::present::stage::{background_kinds, plain_legend};
 use netsplit_lab::scenario::{Scenario, read};
 use netsplit_lab::stage::{Actor, Figure, LinkState, Point, Shape};
-use netsplit_lab::teach::story::{STAGE_SIZES, Still, representative_still};
+use netsplit_lab::teach::story::{StageSize, STAGE_SIZES, Still, representative_still};
 use netsplit_lab::{Experiment, gallery};
 use serde_json::{Value, json};
 
@@ -26,7 +26,7 @@ fn only_the_ways_between_the_sides_of_a_partition_must_cross_its_line() {
     {
         let still =
             Still::new(&after(algorithm, json!({"at": "1s", "kind": "partition", "groups": [side]})), None);
-        for (size, width, height) in STAGE_SIZES {
+        for StageSize { name: size, width, height } in STAGE_SIZES {
             let picture = still.picture(width, height);
             let is_left =
                 |[a, b]: [Point; 2], at: Point| (b.x - a.x) * (at.y - a.y) > (b.y - a.y) * (at.x - a.x);
@@ -52,7 +52,7 @@ fn a_one_way_cut_keeps_its_direction() {
     let still = Still::new(&after("raft", json!({"at": "1s", "kind": "one_way", "link": "n3>n1"})), None);
     let link = still.snapshot.links.iter().find(|link| link.state == LinkState::OneWayCut).expect("a cut");
     assert_eq!(
-        [link.ends.0, link.ends.1].map(|id| &still.snapshot.actor(id).expect("a node").name),
+        [link.ends.from, link.ends.to].map(|id| &still.snapshot.actor(id).expect("a node").name),
         ["n3", "n1"]
     );
 }
@@ -98,7 +98,7 @@ fn compared_runs_draw_their_queues_at_one_scale() {
     // A tray's squares are the only shape with many rectangles.
     let square_size = |still: &Still| {
         let size = |shape: &Shape| match &shape.figure {
-            Figure::Rects(squares, _) => Some((squares.len(), squares.first()?.width.round() as u32)),
+            Figure::Rects { rects: squares, .. } => Some((squares.len(), squares.first()?.width.round() as u32)),
             _ => None,
         };
         still.picture(680.0, 400.0).board.iter().filter_map(size).max().expect("a queue").1

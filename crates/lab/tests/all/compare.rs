@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use netsplit_checker::Event;
-use netsplit_lab::batch::compare::Pair;
+use netsplit_lab::batch::compare::{PerRun, Pair};
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::run::branches::compared_scenario;
 use netsplit_lab::scenario::{Branch, Compare, Distribution, Duration, Fault, Mode, Scenario, Target};
@@ -179,7 +179,7 @@ fn runs_diverge_at_a_fault_that_only_one_has() {
         Some(Compare { branch: Some("no crash".to_owned()), title: "B".into(), ..Compare::default() });
     assert!(compared_scenario(&scenario).expect("valid").faults.is_empty());
     let pair = run(&scenario);
-    assert_eq!(pair.titles.1, "B");
+    assert_eq!(pair.titles.b, "B");
     let divergence = pair.comparison().divergence().expect("they differ");
     assert!(divergence.time <= 2_000_000_000, "{divergence:?}");
     assert!(divergence.a.contains("Crash n1") && !divergence.b.is_empty(), "{divergence:?}");
@@ -207,9 +207,9 @@ fn runs_diverge_at_a_fault_that_only_one_has() {
         .find(|row| row.promise == "linearizable")
         .expect("Raft promises it");
     assert_eq!((linearizable.a, linearizable.b), (Some(Grade::Kept), Some(Grade::Kept)));
-    let (a, _) = pair.comparison().curves();
+    let PerRun { a, .. } = pair.comparison().curves();
     assert!(
-        a.windows(2).all(|adjacent| adjacent[0].0 <= adjacent[1].0 && adjacent[0].1 <= adjacent[1].1)
+        a.windows(2).all(|adjacent| adjacent[0].latency_ms <= adjacent[1].latency_ms && adjacent[0].share <= adjacent[1].share)
             && a.len() > 90
     );
 }

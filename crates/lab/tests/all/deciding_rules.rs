@@ -1,5 +1,6 @@
 //! For runs that are easy to misread, `explain` names the rule that decided them. The runs are in `tests/explain`.
 
+use netsplit_sim::time::Nanos;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{Scenario, read};
 use netsplit_lab::teach::explanation::{Question, explain};
@@ -67,8 +68,8 @@ fn an_explanation_names_the_deciding_rule() {
     });
 }
 
-/// The sentences of a run's event log about refused votes, up to `until` (ns).
-fn refusals(scenario: &Scenario, until: u64) -> Vec<String> {
+/// The sentences of a run's event log about refused votes, up to `until`.
+fn refusals(scenario: &Scenario, until: Nanos) -> Vec<String> {
     let mut run = open_scenario(scenario);
     advance(&mut run, until);
     let sentences = run.event_log().entries(0, usize::MAX).into_iter().map(|entry| entry.sentence);

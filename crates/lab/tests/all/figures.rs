@@ -8,7 +8,7 @@ use netsplit_lab::present::export::history::history_line;
 use netsplit_lab::present::export::metrics::prometheus;
 use netsplit_lab::present::monitoring;
 use netsplit_lab::present::stage::stage_snapshot;
-use netsplit_lab::run::experiment::statistics::latency_by_outcome;
+use netsplit_lab::run::experiment::statistics::{OperationCounts, latency_by_outcome};
 use netsplit_lab::run::recording::{Latency, WriteOutage};
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::{Experiment, Options, gallery, workbench_scenario};
@@ -103,7 +103,7 @@ fn check_moment(experiment: &Experiment, at: &str) {
 
     let report = experiment.report();
     let (metrics, counts) = (&report.metrics, &report.metrics.operations);
-    let (shown_ok, shown_failed, overdue) = experiment.operation_counts();
+    let OperationCounts { ok: shown_ok, failed: shown_failed, overdue } = experiment.operation_counts();
     assert_eq!((shown_ok, shown_failed), (ok_count, failed_count), "{at}");
     assert_eq!((counts.ok, counts.failed + counts.timed_out), (ok_count, failed_count), "{at}");
     assert_eq!(counts.open, ages.len() as u64, "{at}");
@@ -180,7 +180,7 @@ fn check_status_line(experiment: &Experiment, requests: &[Request], at: &str) {
     let warm_up = experiment.document().workload.warm_up.0;
     let overdue =
         with(None).filter(|request| request.start >= warm_up && now - request.start > limit).count();
-    assert_eq!(experiment.operation_counts().2, overdue as u64, "{at}");
+    assert_eq!(experiment.operation_counts().overdue, overdue as u64, "{at}");
 }
 
 /// The durations (ms) of the requests that ended in `from < end <= to`, as `[successes, failures]`.
@@ -256,7 +256,7 @@ fn check_outage(requests: &[Request], outage: WriteOutage, now: u64, at: &str) {
 fn check_charts(experiment: &Experiment, id: &str) {
     let charts = experiment.time_series().charts();
     let line = |chart: &str, line: usize| {
-        Some(&charts.iter().find(|candidate| candidate.id == chart)?.lines[line].1)
+        Some(&charts.iter().find(|candidate| candidate.id == chart)?.lines[line].values)
     };
     let lane = experiment.time_series().amounts().pop().expect("the lane of failures");
     let width = lane.bucket;
@@ -336,7 +336,7 @@ fn lost_writes_are_one_number_and_mark_their_clients() {
     assert!(latest.sentence.starts_with(&format!("{lost} acknowledged writes")), "{}", latest.sentence);
     let charts = experiment.time_series().charts();
     let chart = charts.iter().find(|chart| chart.id == "lost_writes").expect("a chart");
-    assert_eq!(chart.lines[0].1.last(), Some(&Some(lost as f64)));
+    assert_eq!(chart.lines[0].values.last(), Some(&Some(lost as f64)));
     assert!(prometheus(&experiment).contains(&format!("netsplit_lost_writes {lost}\n")));
     let labels = scene(&experiment).labels;
     let marked = labels.iter().filter(|label| label.state.text == text!("scene-client-lost-writes"));
@@ -485,8 +485,8 @@ fn a_design_has_one_p99_on_its_card_report_picture_and_chart() {
         experiment.time_series().charts().into_iter().find(|chart| chart.id == "latency").expect("a chart");
     assert_eq!(chart.bucket, SECOND);
     // At 3 s, the only slow requests are those that are still waiting.
-    assert!(chart.lines[1].1[2] > Some(250.0), "{chart:?}");
-    for (second, charted) in (1..).zip(&chart.lines[1].1) {
+    assert!(chart.lines[1].values[2] > Some(250.0), "{chart:?}");
+    for (second, charted) in (1..).zip(&chart.lines[1].values) {
         experiment.seek(second * SECOND);
         check_moment(&experiment, &format!("a stalling design at {second} s"));
         let card = part_stats(&experiment)[0].p99.expect("requests");
@@ -585,7 +585,7 @@ fn a_run_in_the_workbench_starts_healthy() {
     for_each_in_parallel(scenarios, |scenario| {
         let mut experiment = Experiment::open_with(&scenario, Options::LIGHTWEIGHT).expect("valid");
         experiment.seek(quick_or_soak(6 * SECOND, scenario.duration.0));
-        let (ok, failed, _) = experiment.operation_counts();
+        let OperationCounts { ok, failed, .. } = experiment.operation_counts();
         let has_answers = ok > 0 || !experiment.instance().has_clients();
         assert!(has_answers && failed == 0, "{}: {ok} answered, {failed} failed", scenario.system.algorithm);
     });

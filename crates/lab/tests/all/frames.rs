@@ -1,7 +1,8 @@
 //! Checks the global information in a frame: the owner of a hot key, and the sides of a partition.
 
+use netsplit_lab::present::frame::{QueueFrame, BadgeFrame};
 use netsplit_lab::catalog::declarations::owned_catalog;
-use netsplit_lab::present::spacetime::space_time;
+use netsplit_lab::present::spacetime::{ArrowPath, HeldPeriod, space_time};
 use netsplit_lab::scenario::{self, Action, Duration, Fault, Target};
 use netsplit_lab::{Experiment, Frame, default_scenario, gallery};
 
@@ -10,8 +11,8 @@ const SECOND: u64 = 1_000_000_000;
 /// Returns the name and badge text of each node that has a hot-key badge.
 fn hot_key_badges(frame: &Frame) -> Vec<(String, String)> {
     let badges = frame.nodes.iter().flat_map(|node| node.badges.iter().map(move |badge| (node, badge)));
-    let hot = badges.filter(|(_, (kind, _))| kind == "hot_key");
-    hot.map(|(node, (_, amount))| (node.name.clone(), amount.clone())).collect()
+    let hot = badges.filter(|(_, BadgeFrame { kind, .. })| kind == "hot_key");
+    hot.map(|(node, BadgeFrame { amount, .. })| (node.name.clone(), amount.clone())).collect()
 }
 
 #[test]
@@ -28,7 +29,7 @@ fn a_hot_key_is_marked_on_the_node_that_serves_it() {
         let [(name, amount)] = &marked[..] else { panic!("{at} s: {marked:?}") };
         assert_eq!(amount, "heidi 60 %");
         let load =
-            |node: &&netsplit_lab::NodeFrame| node.queue.map_or(0, |(busy, waiting, _)| busy + waiting);
+            |node: &&netsplit_lab::NodeFrame| node.queue.map_or(0, |QueueFrame { in_service: busy, waiting, .. }| busy + waiting);
         let busiest =
             frame.nodes.iter().filter(|node| !node.client).max_by_key(load).expect("there are nodes");
         assert_eq!(&busiest.name, name, "{at} s");
@@ -130,10 +131,10 @@ fn stream_messages_are_held_at_a_partition() {
         let held = late.clone().filter(|arrow| arrow.held.is_some()).count();
         assert!(held > 0, "{algorithm}");
         for arrow in diagram.arrows.iter().filter(|arrow| arrow.held.is_some()) {
-            let (points, arrives) = arrow.path(|time| time as f64, f64::from);
-            assert!(points.is_sorted_by(|a, b| a.0 <= b.0), "{algorithm}: {arrow:?}");
+            let ArrowPath { points, arrives } = arrow.path(|time| time as f64, f64::from);
+            assert!(points.is_sorted_by(|a, b| a.x <= b.x), "{algorithm}: {arrow:?}");
             assert_eq!(points.len(), if arrives { 4 } else { 3 });
-            assert!(points[2].0 >= healed as f64 || !arrives, "{algorithm}: {arrow:?}");
+            assert!(points[2].x >= healed as f64 || !arrives, "{algorithm}: {arrow:?}");
         }
         // A message that is still in flight never ends before the cursor.
         for at in [3_900, 4_010, 4_050, 4_100, 4_200, 4_300] {
@@ -151,7 +152,7 @@ fn stream_messages_are_held_at_a_partition() {
         experiment.seek(3 * SECOND);
         let so_far = space_time(&experiment, SECOND, 3 * SECOND, usize::MAX);
         let still_held =
-            so_far.arrows.iter().filter(|arrow| arrow.held.is_some_and(|(_, until)| until.is_none()));
+            so_far.arrows.iter().filter(|arrow| arrow.held.is_some_and(|HeldPeriod { end: until, .. }| until.is_none()));
         assert!(
             still_held.clone().count() > 0 && still_held.clone().all(|arrow| arrow.event == 0),
             "{algorithm}"

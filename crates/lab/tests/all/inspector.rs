@@ -1,6 +1,6 @@
 //! Checks the inspector's details of a node: timers, disk, clock and incarnations.
 
-use netsplit_lab::present::frame::{Incarnation, NodeInternals, inspect_node};
+use netsplit_lab::present::frame::{TimerFrame, WritesFrame, Incarnation, NodeInternals, inspect_node};
 use netsplit_lab::scenario::{Duration, Fault, Target};
 use netsplit_lab::{Experiment, NodeFrame, default_scenario};
 use netsplit_testkit::systems;
@@ -63,12 +63,12 @@ fn the_inspector_shows_clocks_disks_and_timers() {
     let clock = |node| internals(&experiment, node).clock - 4 * SECOND;
     assert_eq!((clock("n1"), clock("n3")), (0, 80_000_000));
     let stalled = internals(&experiment, "n2");
-    assert!(stalled.writes.1 > 0 && stalled.next_sync.is_none(), "{stalled:?}");
+    assert!(stalled.writes.unsynced > 0 && stalled.next_sync.is_none(), "{stalled:?}");
     let followers = ["n1", "n2", "n3", "n4", "n5"].map(|node| internals(&experiment, node).timers);
     let running: Vec<_> = followers.iter().flatten().collect();
     assert!(!running.is_empty(), "a follower's election timer");
     assert!(
-        running.iter().all(|(label, remaining, total)| label == "election" && remaining <= total),
+        running.iter().all(|TimerFrame { label, remaining, total }| label == "election" && remaining <= total),
         "{running:?}"
     );
     assert_eq!(experiment.frame().nodes[0].internals, None, "ordinary frames omit the internals");
@@ -131,7 +131,7 @@ fn no_disk_looks_empty_after_a_crash() {
         experiment.advance(5 * SECOND, u64::MAX);
         let servers = experiment.frame().nodes.into_iter().filter(|node| !node.client && node.status == "up");
         let has_synced_writes = |node: &NodeFrame| {
-            let (writes, unsynced) = inspect_node(&experiment, node.id)
+            let WritesFrame { total: writes, unsynced } = inspect_node(&experiment, node.id)
                 .internals
                 .expect("`inspect` includes the internals")
                 .writes;

@@ -1,10 +1,12 @@
 //! Every tool reaches every instance of a run: a design's databases and queues, and the Prometheus that monitors it.
 
+use netsplit_lab::run::marks::Period;
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::check::promises::check_one;
 use netsplit_lab::present::breakpoint_choices::{message_choices, metric_choices, promise_choices};
 use netsplit_lab::present::causality::{causal_chain, event_at};
-use netsplit_lab::present::design::part_evidence;
-use netsplit_lab::present::event_log::{FilteredLog, LogFilter};
+use netsplit_lab::present::design::{EvidenceStep, part_evidence};
+use netsplit_lab::present::event_log::{LogRow, FilteredLog, LogFilter};
 use netsplit_lab::present::export::metrics;
 use netsplit_lab::present::spacetime::{MessageArrow, SpaceTime, space_time};
 use netsplit_lab::run::breakpoints::{from_specs, set_goal, to_spec};
@@ -118,7 +120,7 @@ fn the_event_log_merges_all_instances() {
     assert!(entries.is_sorted_by_key(|entry| (entry.time, entry.event)));
     let mut log = FilteredLog::default();
     log.update(&experiment, &LogFilter { text: "TargetDown".to_owned(), ..LogFilter::default() }, usize::MAX);
-    let (line, alert) = log.rows(&experiment, 0, usize::MAX).pop().expect("the alert is in the log");
+    let LogRow { line, entry: alert } = log.rows(&experiment, 0, usize::MAX).pop().expect("the alert is in the log");
     assert_eq!(alert.node, "prom1");
     let event = FilteredLog::event_of_line(&experiment, line).expect("the line exists");
     assert_eq!(log.line_of_event(&experiment, event), Some(line));
@@ -132,7 +134,7 @@ fn the_diagram_shows_scrapes_and_a_crash_of_prometheus() {
         (space_time(&experiment, 0, 2 * SECOND, usize::MAX), node_id(&experiment, "prom1"));
     assert!(diagram.arrows.iter().any(|arrow| arrow.from == server && arrow.event > 0));
     let lane = diagram.lanes.iter().find(|lane| lane.node == server).expect("Prometheus has a lane");
-    assert_eq!(lane.down, [(SECOND, 2 * SECOND)]);
+    assert_eq!(lane.down, [Period { from: SECOND, to: 2 * SECOND }]);
 }
 
 #[test]
@@ -141,10 +143,10 @@ fn breakpoints_fire_inside_parts() {
     let whole = seek_to_end(&design());
     let diagram = space_time(&whole, 0, 2 * SECOND, usize::MAX);
     assert_eq!(stopped.now(), replication(&whole, &diagram, "Replicate").at + 1);
-    assert!(message_choices(&whole).iter().any(|(_, label)| label == "db: Replicate"));
-    assert!(promise_choices(&whole).iter().any(|(id, _)| id == "db.durable"));
-    let (metric, _) =
-        metric_choices(&whole).into_iter().find(|(id, _)| id.starts_with("kafka.")).expect("a metric");
+    assert!(message_choices(&whole).iter().any(|Labeled { label, .. }| label == "db: Replicate"));
+    assert!(promise_choices(&whole).iter().any(|Labeled { value: id, .. }| id == "db.durable"));
+    let Labeled { value: metric, .. } =
+        metric_choices(&whole).into_iter().find(|Labeled { value: id, .. }| id.starts_with("kafka.")).expect("a metric");
     assert!(
         set_goal(
             &mut whole.fork(),
@@ -191,7 +193,7 @@ fn a_parts_lost_writes_are_explained_with_the_designs_names() {
     while !experiment.advance_part("db", u64::MAX) {}
     let result = check_one(&experiment.part("db").expect("a part"), "durable", u64::MAX).expect("declared");
     let steps: Vec<String> =
-        part_evidence(&experiment, "db", &result).into_iter().map(|(_, text)| text).collect();
+        part_evidence(&experiment, "db", &result).into_iter().map(|EvidenceStep { sentence: text, .. }| text).collect();
     let position =
         |text: &str| steps.iter().position(|step| step.contains(text)).unwrap_or_else(|| panic!("{steps:?}"));
     assert!(

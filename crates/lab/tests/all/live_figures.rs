@@ -1,5 +1,6 @@
 //! Live figures: reading a block, playing it, and writing a run as one.
 
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::figure::Figure;
@@ -70,7 +71,7 @@ fn a_control_replays_the_readers_fault() {
     assert!(player.numbers()[0].value > Some(0.0) && player.is_used(0));
     let faults = player.run().document().faults.clone();
 
-    player.take(Input::Choose(0, 1)).unwrap();
+    player.take(Input::Choose { control: 0, option: 1 }).unwrap();
     play_to_end(&mut player);
     assert_eq!((player.numbers()[0].value, &player.run().document().faults), (Some(0.0), &faults));
 
@@ -104,7 +105,7 @@ fn a_control_for_the_rate_changes_the_traffic() {
     let answered = |option: usize| {
         let mut player =
             open("system: raft\nfigure: {controls: [{set: workload.rate, to: [2, 20]}], number: answered}");
-        player.take(Input::Choose(0, option)).unwrap();
+        player.take(Input::Choose { control: 0, option }).unwrap();
         play_to_end(&mut player);
         player.numbers()[0].value.unwrap()
     };
@@ -233,8 +234,8 @@ fn an_exported_block_has_the_same_run() {
     scenario.title = "true: \"yes\" # ```\nno".to_owned();
     scenario.duration = netsplit_lab::scenario::Duration::from_secs(5);
     let export = Export::new(&scenario).unwrap();
-    let controls = export.controls().into_iter().take(3).map(|(control, _)| control).collect();
-    let figure = Figure { controls, numbers: vec![export.numbers().remove(0).0], ..Figure::default() };
+    let controls = export.controls().into_iter().take(3).map(|Labeled { value: control, .. }| control).collect();
+    let figure = Figure { controls, numbers: vec![export.numbers().remove(0).value], ..Figure::default() };
     let player = open(&export.block(&figure));
     assert_eq!((player.figure(), player.title()), (&figure, scenario.title.clone()));
     assert_eq!(final_hash(player.run().document()), final_hash(&scenario));
@@ -307,7 +308,7 @@ fn a_chart_keeps_its_scale_when_a_control_lowers_the_values() {
         open("system: round_robin\nfigure: {chart: latency, controls: {set: workload.rate, to: [200, 1]}}");
     let mut canvas = Canvas::default();
     let mut has_timeout_tick = |option| {
-        player.take(Input::Choose(0, option)).unwrap();
+        player.take(Input::Choose { control: 0, option }).unwrap();
         player.skip_to_telling_moment();
         canvas.update(&player, 718.0, 240.0);
         format!("{:?}", canvas.layers()).contains("\"1,000\"")

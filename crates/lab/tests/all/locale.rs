@@ -30,6 +30,14 @@ fn literals_after<'a>(source: &'a str, marker: &str) -> Vec<&'a str> {
         .collect()
 }
 
+/// Returns the literal labels of the view items that are written with named fields.
+fn item_labels(source: &str) -> impl Iterator<Item = &str> {
+    source.split("Item::").skip(1).filter_map(|item| {
+        let fields = item.trim_start_matches(char::is_alphabetic).trim_start().strip_prefix('{')?;
+        fields.trim_start().strip_prefix("label: \"")?.split('"').next()
+    })
+}
+
 #[test]
 fn no_message_is_missing() {
     let mut files = Vec::new();
@@ -38,16 +46,7 @@ fn no_message_is_missing() {
     let mut missing = Vec::new();
     for (path, source) in &files {
         let mut ids = literals_after(source, "Text::new(");
-        let labels = [
-            "Item::Fact(",
-            "Item::Timer(",
-            "Item::Interval(",
-            "Item::Clock(",
-            "Item::Cells(",
-            "Item::Table(",
-            "Item::Matrix(",
-        ];
-        let labels = labels.iter().flat_map(|marker| literals_after(source, marker));
+        let labels = literals_after(source, "Item::fact(").into_iter().chain(item_labels(source));
         ids.extend(labels.filter(|label| label.contains('-')));
         for prefix in ["\"role-", "\"phrase-", "\"scene-"] {
             let texts =

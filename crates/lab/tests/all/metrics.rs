@@ -1,12 +1,13 @@
 //! Checks a run's metrics. Requests count with their real duration, the warm-up is excluded, and the values
 //! depend only on the cursor's position.
 
-use netsplit_lab::batch::compare::Pair;
+use netsplit_lab::run::experiment::statistics::OperationCounts;
+use netsplit_lab::batch::compare::{PerRun, Pair};
 use netsplit_lab::batch::sweep;
 use netsplit_lab::catalog::declarations;
 use netsplit_lab::present::design::{design_report, extend_report};
 use netsplit_lab::run::experiment::bookmark::matches_saved_hash;
-use netsplit_lab::run::recording::Latency;
+use netsplit_lab::run::recording::{LatencyPoint, Latency};
 use netsplit_lab::scenario::{Compare, Decoded, Duration, Fault, Mode, Scenario, Target, decode};
 use netsplit_lab::{Experiment, Report, default_scenario, link};
 use netsplit_testkit::documents;
@@ -52,12 +53,12 @@ fn a_lost_request_counts_with_its_timeout() {
     let row = rows.iter().find(|row| row.id == "operations.unanswered").expect("it exists");
     assert!(row.a >= Some(lost(&round_robin) as f64) && row.a > row.b, "{row:?}");
     // The latency curve ends at the fraction of requests that were answered.
-    let (curve, _) = pair.comparison().curves();
-    let (ok, failed, overdue) = pair.a.operation_counts();
+    let PerRun { a: curve, .. } = pair.comparison().curves();
+    let OperationCounts { ok, failed, overdue } = pair.a.operation_counts();
     let answered = ok as f64 / (ok + failed + overdue) as f64;
-    assert!(curve.last().is_some_and(|(_, share)| (share - answered).abs() < 1e-9), "{answered}");
+    assert!(curve.last().is_some_and(|LatencyPoint { share, .. }| (share - answered).abs() < 1e-9), "{answered}");
     // The charts include the timeouts too.
-    let p99 = &pair.comparison().charts()[0].lines[0].1;
+    let p99 = &pair.comparison().charts()[0].lines[0].values;
     assert!(p99.iter().flatten().any(|ms| *ms >= 1000.0));
 }
 
@@ -86,7 +87,7 @@ fn a_rejected_request_has_its_real_duration() {
     let charts = experiment.time_series().charts();
     let peak = |id: &str| {
         let chart = charts.iter().find(|chart| chart.id == id).expect("a chart");
-        chart.lines[1].1.iter().flatten().copied().fold(0.0, f64::max)
+        chart.lines[1].values.iter().flatten().copied().fold(0.0, f64::max)
     };
     assert!((peak("latency") - card).abs() < 1.0 && peak("latency_by_outcome") < 2.0, "{card}");
 }
@@ -97,7 +98,7 @@ fn the_card_of_the_users_counts_waiting_requests_like_the_chart() {
     let experiment = run_to_end(&one_worker(&json!({"rate": 20, "timeout": "30s"}), &json!({}), &pause));
     let card = design_report(&experiment).expect("a design").parts[0].p99_ms.expect("waiting requests");
     let chart = experiment.time_series().charts().into_iter().find(|chart| chart.id == "latency");
-    let chart = *chart.expect("a chart").lines[1].1.iter().flatten().last().expect("a latency");
+    let chart = *chart.expect("a chart").lines[1].values.iter().flatten().last().expect("a latency");
     assert!(card > 2500.0 && (card / chart - 1.0).abs() < 0.02, "{card} and {chart}");
 }
 
@@ -152,13 +153,13 @@ fn overdue_requests_count_as_unanswered() {
     pause_servers.target = Target::Role("server".to_owned());
     scenario.faults.push(pause_servers);
     let experiment = run_to_end(&scenario);
-    let (_, failed, waiting) = experiment.operation_counts();
+    let OperationCounts { failed, overdue: waiting, .. } = experiment.operation_counts();
     assert_eq!((failed, waiting), (0, 3));
     let latency = latency(&experiment.report());
     assert!(latency.unanswered == 3 && latency.max > 4500.0, "{latency:?}");
     // Without faults, a request that is merely in flight is not overdue.
     scenario.faults.clear();
-    assert_eq!(run_to_end(&scenario).operation_counts().2, 0);
+    assert_eq!(run_to_end(&scenario).operation_counts().overdue, 0);
 }
 
 #[test]

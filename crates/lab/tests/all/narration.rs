@@ -1,5 +1,6 @@
 //! Every system explains every fault of a node's menu, and the explanations are true of the run.
 
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::catalog::declarations::{algorithm_index, catalog};
 use netsplit_lab::present::narration::{self, CaptionKind, ServiceState};
 use netsplit_lab::scenario::catalogue::TargetKind;
@@ -280,7 +281,7 @@ fn the_latest_violation_is_the_one_that_the_status_line_names() {
     let violations = run.checks().violations();
     let explanation = report(&split_brain(), &Question::LatestViolation(None), 10 * SECOND);
     assert!(violations.len() > 1, "{violations:?}");
-    assert_eq!(explanation.steps.last().map(|harm| harm.at_ns), violations.last().map(|(_, time)| *time));
+    assert_eq!(explanation.steps.last().map(|harm| harm.at_ns), violations.last().map(|EventMark { time, .. }| *time));
 }
 
 #[test]

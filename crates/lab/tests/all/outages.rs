@@ -1,5 +1,7 @@
 //! The page's statements about outages and slow requests agree with the clients' history.
 
+use netsplit_lab::run::marks::Period;
+use netsplit_lab::run::experiment::statistics::OperationCounts;
 use netsplit_lab::Experiment;
 use netsplit_lab::batch::cap::CapAnalysis;
 use netsplit_lab::catalog::declarations::owned_catalog;
@@ -35,7 +37,7 @@ fn an_outage_that_lasts_to_the_end_is_not_reported_as_recovered() {
     for (lasts, recovered) in [(Some("11s"), true), (None, false)] {
         let lookahead = lookahead_to_end(&without_majority(lasts));
         let impact = lookahead.client_impact().expect("the run has ended");
-        assert!(impact.outage.is_some_and(|(from, to)| to - from > 10 * SECOND), "{impact:?}");
+        assert!(impact.outage.is_some_and(|Period { from, to }| to - from > 10 * SECOND), "{impact:?}");
         assert_eq!((impact.recovered, impact.sentence.contains("still not over")), (recovered, !recovered));
         let plan = lookahead.plan();
         assert!(recovered || plan.segments().iter().all(|segment| !segment.reason.contains("succeed again")));
@@ -61,9 +63,9 @@ fn the_cost_of_a_crash_is_the_outage_of_the_end_card() {
     let outage = lookahead_to_end(&scenario)
         .client_impact()
         .and_then(|impact| impact.outage)
-        .map(|(from, to)| to - from);
+        .map(|Period { from, to }| to - from);
     assert!(outage.is_some());
-    let (ok, failed, waiting) = run_until(&scenario, 25).operation_counts();
+    let OperationCounts { ok, failed, overdue: waiting } = run_until(&scenario, 25).operation_counts();
     let impact = cap.measurements()[0].impact.clone().expect("there is a fault");
     assert_eq!((impact.succeeded, impact.sent), (ok, ok + failed + waiting));
     assert_eq!(impact.outage, outage);
@@ -74,7 +76,7 @@ fn p99_stays_high_while_a_queue_grows() {
     let scenario = story("six-servers");
     let latencies = |experiment: &Experiment, count: usize| -> Vec<f64> {
         let chart = experiment.time_series().charts().into_iter().find(|chart| chart.id == "latency");
-        let line: Vec<f64> = chart.expect("a chart").lines[1].1.iter().flatten().copied().collect();
+        let line: Vec<f64> = chart.expect("a chart").lines[1].values.iter().flatten().copied().collect();
         line[line.len() - count..].to_vec()
     };
     let mut experiment: Experiment = run_until(&scenario, 2);

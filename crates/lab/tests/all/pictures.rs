@@ -8,7 +8,7 @@ use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::bundle;
 use netsplit_lab::scenario::{self, Scenario};
 use netsplit_lab::stage::{describe_board, legend};
-use netsplit_lab::teach::story::{STAGE_SIZES, Still, stills};
+use netsplit_lab::teach::story::{StageSize, STAGE_SIZES, Still, stills};
 use netsplit_lab::{Experiment, gallery, workbench_scenario};
 use netsplit_testkit::sample;
 use serde_json::json;
@@ -28,7 +28,7 @@ fn stories() -> Vec<(&'static str, Scenario)> {
 
 fn crossings(still: &Still) -> Vec<String> {
     let mut crossings = Vec::new();
-    for (size, width, height) in STAGE_SIZES {
+    for StageSize { name: size, width, height } in STAGE_SIZES {
         let picture = still.picture(width, height);
         if picture.nodes.len() <= MAX_NODES_WITHOUT_CROSSINGS {
             crossings.extend(picture.crossings(&still.snapshot).iter().map(|it| format!("{size}: {it}")));

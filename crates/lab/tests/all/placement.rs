@@ -2,7 +2,7 @@
 
 use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::stage::{Figure, Options, Picture, Point, Snapshot};
-use netsplit_lab::teach::story::STAGE_SIZES;
+use netsplit_lab::teach::story::{StageSize, STAGE_SIZES};
 use netsplit_sim::time::MILLISECOND;
 use netsplit_testkit::documents;
 use serde_json::{Value, json};
@@ -74,7 +74,7 @@ fn nothing_overlaps_in_a_circle_of_any_size() {
             .actors
             .iter_mut()
             .for_each(|actor| actor.state.text = "candidate, term 12, no quorum".to_owned());
-        for (size, width, height) in STAGE_SIZES {
+        for StageSize { name: size, width, height } in STAGE_SIZES {
             assert_eq!(draw(&snapshot, (width, height)).problems(), [""; 0], "{nodes} nodes, {size}");
         }
     }

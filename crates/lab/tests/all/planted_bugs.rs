@@ -68,7 +68,7 @@ fn every_planted_bug_has_a_story() {
     for algorithm in registry::algorithms() {
         let Some(param) = algorithm.params.iter().find(|param| param.id == "broken") else { continue };
         let Kind::Choice(choices) = param.kind else { panic!("{}: `broken` must be a choice", algorithm.id) };
-        for (bug, _) in choices.iter().filter(|(id, _)| *id != "none") {
+        for bug in choices.iter().filter(|id| **id != "none") {
             assert!(has_story(bug), "{}: {bug}", algorithm.id);
             bugs += 1;
         }

@@ -1,5 +1,6 @@
 //! Plays every story at the speed that the page uses, and checks that its key moments come soon enough.
 
+use netsplit_lab::run::marks::Period;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::story::{Lookahead, MomentTime, PlaybackPlan};
 use netsplit_lab::{Experiment, gallery};
@@ -84,7 +85,7 @@ fn the_plan_is_deterministic_and_slows_down_for_key_events() {
 fn the_client_impact_matches_the_run() {
     let lookahead = lookahead_to_end(&story("leader-crash"));
     let impact = lookahead.client_impact().expect("the lookahead has finished");
-    let (from, to) = impact.outage.expect("the leader was away");
+    let Period { from, to } = impact.outage.expect("the leader was away");
     assert!(from > 3_900_000_000 && to < 6_000_000_000 && to - from > 100_000_000, "{impact:?}");
     assert!(
         impact.sentence.starts_with("No request succeeded for ") && impact.lost == Some(0),

@@ -1,5 +1,6 @@
 //! Random settings for a system, which the fault matrix and the search's benchmark share.
 
+use netsplit_parts::record::ServerCount;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_sim::declare::{Kind, Param};
 use netsplit_sim::draw;
@@ -19,7 +20,7 @@ pub(crate) fn params(algorithm: &Algorithm, seed: u64) -> Map<String, Value> {
 
 /// Returns a document's `system`, with random parameters, number of nodes and restart time.
 pub(crate) fn system(algorithm: &Algorithm, seed: u64) -> Value {
-    let (min, max, default) = algorithm.nodes;
+    let ServerCount { min, max, default } = algorithm.nodes;
     let nodes = min + draw::below(bits(seed, "nodes"), max.min(default + 2) - min + 1);
     let restart_time = ["0s", "0s", "2s"][draw::below(bits(seed, "restart"), 3) as usize];
     json!({
@@ -36,13 +37,13 @@ fn value(param: &Param, bits: u64) -> Option<Value> {
     let scaled = |default: f64, min: f64, max: f64| (default * factor).clamp(min, max);
     match param.kind {
         Kind::Bool(default) if bits.is_multiple_of(3) => Some(json!(!default)),
-        Kind::Choice(options) if bits.is_multiple_of(2) => Some(json!(options[pick(options.len())].0)),
+        Kind::Choice(options) if bits.is_multiple_of(2) => Some(json!(options[pick(options.len())])),
         _ if !bits.is_multiple_of(4) => None,
         // A count that is off by default is switched on.
-        Kind::Int(0, _, max) => Some(json!(max.min(1 + pick(3) as i64))),
-        Kind::Int(default, min, max) => Some(json!(scaled(default as f64, min as f64, max as f64) as i64)),
-        Kind::Real(default, min, max) => Some(json!(scaled(default, min, max))),
-        Kind::Duration(default, min, max) => {
+        Kind::Int { default: 0, max, .. } => Some(json!(max.min(1 + pick(3) as i64))),
+        Kind::Int { default, min, max } => Some(json!(scaled(default as f64, min as f64, max as f64) as i64)),
+        Kind::Real { default, min, max } => Some(json!(scaled(default, min, max))),
+        Kind::Duration { default, min, max } => {
             let default = if default == 0 { SECOND } else { default };
             Some(json!(format!("{}ns", scaled(default as f64, min as f64, max as f64) as u64)))
         }

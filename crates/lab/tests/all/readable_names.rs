@@ -7,7 +7,7 @@ use netsplit_lab::catalog::declarations::{algorithm_index, catalog};
 use netsplit_lab::present::causality::causal_chain;
 use netsplit_lab::present::export::history::history_line;
 use netsplit_lab::present::export::trace::json_lines;
-use netsplit_lab::present::frame::{inspect_node, locate_key};
+use netsplit_lab::present::frame::{FactFrame, inspect_node, locate_key};
 use netsplit_lab::present::narration;
 use netsplit_lab::present::report::full_report;
 use netsplit_lab::present::spacetime::space_time;
@@ -180,7 +180,7 @@ fn the_lookup_says_which_name_is_hashed() {
     let mut run = open(&readable(json!({"system": "redis_cluster"})));
     advance(&mut run, SECOND / 10);
     let [named, raw] = ["bob", "k1"].map(|key| locate_key(&run, key).expect("a location"));
-    assert_eq!(named.hash[0], ("Stored as".to_owned(), "k1".to_owned()));
+    assert_eq!(named.hash[0], FactFrame { label: "Stored as".to_owned(), value: "k1".to_owned() });
     assert_eq!((&named.hash[1..], named.owner), (&raw.hash[..], raw.owner));
 }
 

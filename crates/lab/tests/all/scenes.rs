@@ -1,10 +1,11 @@
 //! Every algorithm's map and board can be drawn from a live run, with any size of cluster and any fault.
 
+use netsplit_parts::record::ServerCount;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scene::BoardKind;
 use netsplit_lab::stage::{Options, Picture, describe_board};
-use netsplit_lab::teach::story::STAGE_SIZES;
+use netsplit_lab::teach::story::{StageSize, STAGE_SIZES};
 use netsplit_lab::{Experiment, default_scenario, scenario};
 use netsplit_testkit::sample;
 use serde_json::json;
@@ -30,7 +31,7 @@ fn picture_problems(mut experiment: Experiment) -> Vec<String> {
             if describe_board(&snapshot).is_empty() || snapshot.scene.counters.len() < 2 {
                 problems.push(format!("at {time} ns: no board or too few counters"));
             }
-            for (size, width, height) in STAGE_SIZES {
+            for StageSize { name: size, width, height } in STAGE_SIZES {
                 let mut options = Options::new(width, height);
                 options.is_editable = true;
                 let picture = Picture::new(&snapshot, &options);
@@ -51,7 +52,7 @@ fn every_algorithm_is_drawn_under_faults() {
     for pattern in &catalog().patterns {
         for algorithm in &pattern.algorithms {
             let default = default_scenario(&pattern.id, &algorithm.id);
-            let (min, max, usual) = netsplit_protocols::registry::find(&pattern.id, &algorithm.id)
+            let ServerCount { min, max, default: usual } = netsplit_protocols::registry::find(&pattern.id, &algorithm.id)
                 .expect("it is registered")
                 .nodes;
             // The default check draws only the usual size.

@@ -5,7 +5,7 @@ use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::link::extract_json;
 use netsplit_lab::scenario::{self, Scenario, Target};
 use netsplit_lab::teach::explanation::{Explainer, Question};
-use netsplit_lab::teach::scorecard::{
+use netsplit_lab::teach::scorecard::{ColumnGroup, 
     BUILT_IN_IDS, Cell, Change, Format, List, Runner, Scorecard, Table, Tone, reason,
 };
 use netsplit_testkit::sample;
@@ -191,7 +191,7 @@ fn a_cells_link_gives_its_numbers_and_its_reason() {
                 (scenario_in(cell.link.as_ref().unwrap()), format!("{id}, {}, {}", cell.row, cell.column));
             let mut run = Experiment::open(&scenario).unwrap();
             run.seek(scenario.duration.0);
-            assert_eq!(Some(run.operation_counts().1), cell.failed, "{name}");
+            assert_eq!(Some(run.operation_counts().failed), cell.failed, "{name}");
             if scenario.faults.is_empty() {
                 continue;
             }
@@ -289,7 +289,7 @@ fn an_edit_keeps_the_other_cells_and_drops_a_note_that_it_outdates() {
         read(&Scorecard::source_in_link(link.split_once('/').unwrap().1).unwrap()).document(),
         longer.document()
     );
-    for column in before.column_offers().into_iter().flat_map(|(_, columns)| columns) {
+    for column in before.column_offers().into_iter().flat_map(|ColumnGroup { columns, .. }| columns) {
         read(&Change::Add(List::Columns, column).apply("replication", before.document()));
     }
 }

@@ -1,5 +1,6 @@
 //! The workbench opens every system calm, and its first fault teaches the usual lesson.
 
+use netsplit_lab::run::experiment::statistics::OperationCounts;
 use netsplit_lab::catalog::declarations::algorithm_index;
 use netsplit_lab::check::promises::check_declared;
 use netsplit_lab::present::narration::{self, ServiceState};
@@ -7,7 +8,7 @@ use netsplit_lab::present::stage::{clients_pinned_to, stage_snapshot};
 use netsplit_lab::scenario::{Scenario, to_value};
 use netsplit_lab::{Experiment, Grade, default_scenario, workbench_scenario};
 use netsplit_protocols::registry;
-use netsplit_sim::scene::{Board, Chip, Fill, Scene, Table, Tone};
+use netsplit_sim::scene::{TrendFault, TrendSample, Board, Chip, Fill, Scene, Table, Tone};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_testkit::documents::{self, advance, open_scenario};
 use netsplit_testkit::stories::story;
@@ -133,7 +134,7 @@ fn with_client_failover_only_the_keys_of_a_failed_node_are_unavailable() {
         scenario.system.params.insert("client_failover".to_owned(), has_failover.into());
         let mut run = with_fault(&scenario, fault.clone());
         advance(&mut run, 20 * SECOND);
-        let (ok, failed, _) = run.operation_counts();
+        let OperationCounts { ok, failed, .. } = run.operation_counts();
         failed * 100 / (ok + failed)
     };
     // n2 owns 15% of the keys in use, and one of the three clients enters through it.
@@ -173,7 +174,7 @@ fn a_hashing_balancer_shows_which_clients_moved() {
 
         let ejected = scene_at(&mut run, 5 * SECOND);
         let moves = &table(&ejected).arrows;
-        assert_eq!(moves.iter().filter(|arrow| arrow.from.0 == 1).count(), stranded, "{algorithm}");
+        assert_eq!(moves.iter().filter(|arrow| arrow.from.row == 1).count(), stranded, "{algorithm}");
         assert_eq!(moves.len() > stranded, moves_others, "{algorithm}");
         assert_eq!(
             ejected
@@ -197,9 +198,9 @@ fn anti_entropy_charts_its_stale_copies_and_knows_each_replicas_clients() {
     let mut run = with_fault(&workbench("anti_entropy_lww"), partition);
     let scene = scene_at(&mut run, 19 * SECOND);
     let trend = table(&scene).trend.as_ref().expect("a chart");
-    let stale_at = |time: Nanos| trend.samples.iter().find(|(at, _)| *at >= time).expect("a sample").1;
+    let stale_at = |time: Nanos| trend.samples.iter().find(|TrendSample { time: at, .. }| *at >= time).expect("a sample").value;
     assert!(stale_at(13 * SECOND) > stale_at(18 * SECOND), "{:?}", trend.samples);
-    assert_eq!(trend.faults, [(6 * SECOND, 14 * SECOND, "Partition".to_owned())]);
+    assert_eq!(trend.faults, [TrendFault { start: 6 * SECOND, end: 14 * SECOND, name: "Partition".to_owned() }]);
     assert_eq!(clients_pinned_to(&run, "n1"), ["c1"]);
     assert!(clients_pinned_to(&open_scenario(&workbench("raft")), "n1").is_empty());
 }

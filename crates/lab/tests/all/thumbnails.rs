@@ -20,7 +20,7 @@ fn covers(figure: &Figure, at: Point) -> bool {
     let is_near =
         |ends: &[Point]| ends[0].distance(at) + at.distance(ends[1]) <= ends[0].distance(ends[1]) + 0.5;
     match figure {
-        Figure::Rects(areas, _) => areas.iter().any(|area| area.contains(at)),
+        Figure::Rects { rects: areas, .. } => areas.iter().any(|area| area.contains(at)),
         Figure::Paths(paths) => paths.iter().flat_map(|path| path.windows(2)).any(is_near),
         Figure::Text(area, ..) => area.contains(at),
     }

@@ -2,6 +2,7 @@
 
 use std::sync::Mutex;
 
+use netsplit_sim::time::Nanos;
 use netsplit_checker::{Cause, Event, Outcome};
 use netsplit_lab::batch::sweep::with_settings;
 use netsplit_lab::catalog::declarations::catalog;
@@ -143,8 +144,8 @@ impl Facts {
     }
 }
 
-/// The duration that follows `words` in a sentence (ns).
-fn time_after(text: &str, words: &str) -> Option<u64> {
+/// The duration that follows `words` in a sentence.
+fn time_after(text: &str, words: &str) -> Option<Nanos> {
     let mut rest = text.split_once(words)?.1.split([' ', '\u{a0}']);
     let number: f64 = rest.next()?.replace(',', "").parse().ok()?;
     Some((number * if rest.next()?.starts_with("ms") { 1e6 } else { 1e9 }) as u64)
@@ -178,8 +179,8 @@ struct Trial {
     facts: Facts,
     /// Those of the run without its faults.
     usual: Facts,
-    /// The time of the first fault that has an effect (ns).
-    from: u64,
+    /// The time of the first fault that has an effect.
+    from: Nanos,
 }
 
 impl Trial {

@@ -2,7 +2,7 @@
 
 use netsplit_lab::check::promises::{DEFAULT_STEP_BUDGET, check_declared, check_one};
 use netsplit_lab::scenario::{Duration, Fault, Operation, Scenario, Target};
-use netsplit_lab::{Experiment, Grade};
+use netsplit_lab::{ValueChange, ExplainedCounts, LinearizationPoint, Experiment, Grade};
 use netsplit_protocols::operations::{Model, Object};
 use netsplit_testkit::stories::seek_to_end;
 use netsplit_testkit::{documents, results};
@@ -127,7 +127,7 @@ fn the_witness_context_contains_the_witness_and_linearizes_the_rest() {
         experiment.checks().witness_context(0).expect("it exists"),
     );
     assert_eq!(finding.conflicting, Some(1));
-    assert_eq!(finding.order.1, "3 read a value from before 2");
+    assert_eq!(finding.order.by_value, "3 read a value from before 2");
     assert!(
         finding.reason.starts_with("Operation 3 started after operation 2 had finished"),
         "{}",
@@ -143,17 +143,17 @@ fn the_witness_context_contains_the_witness_and_linearizes_the_rest() {
     assert_eq!(times, shown);
     assert_eq!((context.key.as_str(), context.clients.join(" ").as_str()), ("x", "c1 c2"));
     // All operations except the anomalous one are linearized in order, each between its start and its end.
-    assert_eq!(context.explained_counts, (2, 3));
+    assert_eq!(context.explained_counts, ExplainedCounts { explained: 2, total: 3 });
     let mut last = 0;
-    for (bar, time) in &context.order {
+    for LinearizationPoint { bar, time } in &context.order {
         let bar = &context.bars[*bar];
         assert!(!bar.is_culprit && bar.from <= *time && bar.to.is_none_or(|to| *time <= to) && last <= *time);
         last = *time;
     }
-    let held: Vec<&str> = context.value_changes.iter().map(|(_, value)| value.as_str()).collect();
+    let held: Vec<&str> = context.value_changes.iter().map(|ValueChange { value, .. }| value.as_str()).collect();
     assert_eq!(held, ["7", "9"]);
     assert!(
-        context.spans.len() >= 2 && context.spans.windows(2).all(|pair| pair[0].1 < pair[1].0),
+        context.spans.len() >= 2 && context.spans.windows(2).all(|pair| pair[0].to < pair[1].from),
         "{context:?}"
     );
 }
@@ -191,7 +191,7 @@ fn every_violation_in_a_long_run_has_a_small_witness() {
             }
             assert_eq!(context.bars.iter().filter(|bar| bar.number > 0).count(), finding.operations.len());
             assert!(
-                context.explained_counts.0 > 0 && !context.order.is_empty(),
+                context.explained_counts.explained > 0 && !context.order.is_empty(),
                 "{algorithm} {index}: {context:?}"
             );
         }

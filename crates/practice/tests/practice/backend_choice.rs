@@ -1,5 +1,6 @@
 //! Routes requests by least connections, and replays the run behind each problem.
 
+use netsplit_lab::run::experiment::statistics::OperationCounts;
 use netsplit_lab::Experiment;
 use netsplit_practice::{Answer, Problem};
 
@@ -79,7 +80,7 @@ fn the_run_fails_the_requests_that_go_to_the_broken_backend() {
     for (problem, shown) in problems() {
         let mut run = Experiment::open(&problem.run()).unwrap();
         run.seek(run.duration());
-        let (succeeded, failed, unknown) = run.operation_counts();
+        let OperationCounts { ok: succeeded, failed, overdue: unknown } = run.operation_counts();
         assert_eq!(succeeded + failed + unknown, run.document().operations.len() as u64);
         let broken = shown.tables[0].rows.iter().find(|row| row[2] == "Error");
         let is_error = |id: &&str| broken.is_some_and(|row| problem.solution().has(id, &row[0]));

@@ -99,9 +99,8 @@ pub struct Capabilities {
     /// The ids of the settings that matter most, separated by spaces; `nodes` is the size of the cluster. The page shows
     /// the first four that an algorithm has above the map.
     pub key_settings: &'static str,
-    /// The algorithms whose [readable](crate::names::Naming) keys are a prefix and a number, such as "user17", each with that
-    /// prefix. This keeps the keys' order visible.
-    pub key_prefixes: &'static [(&'static str, &'static str)],
+    /// The algorithms whose [readable](crate::names::Naming) keys are a prefix and a number, such as "user17". This keeps the keys' order visible.
+    pub key_prefixes: &'static [KeyPrefix],
     /// The setting that a new comparison varies.
     pub first_difference: FirstDifference,
 }
@@ -141,6 +140,13 @@ impl Capabilities {
         key_prefixes: &[],
         first_difference: FirstDifference::Algorithm(None),
     };
+}
+
+/// The word that an algorithm's readable keys begin with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct KeyPrefix {
+    pub algorithm: &'static str,
+    pub prefix: &'static str,
 }
 
 /// An action that comes first in a node's menu, and gets a button in the inspector.

@@ -11,6 +11,9 @@ use netsplit_sim::composite::{Signal, Words};
 use netsplit_sim::declare::Settings;
 use netsplit_sim::time::Nanos;
 
+/// The number of a client.
+pub type ClientId = u64;
+
 /// A record of the input topic.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Record {
@@ -80,8 +83,8 @@ pub enum Request {
 /// A connector's response to a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Response {
-    /// A fetched record, with its partition.
-    Record(u32, Record),
+    /// A fetched record.
+    Record { partition: u32, record: Record },
     /// A fetch has ended.
     Fetched {
         /// The partition that was read.
@@ -130,7 +133,7 @@ impl Request {
     }
 
     /// Decodes a request, and returns it with its client.
-    pub fn decode(Signal { words, token }: Signal) -> (u64, Self) {
+    pub fn decode(Signal { words, token }: Signal) -> (ClientId, Self) {
         let ((tag, small), [_, client, a, b, c]) = (header(&words), words);
         let request = match tag {
             0 => Self::Fetch { partition: small, offset: a },
@@ -152,7 +155,7 @@ impl Response {
     /// Encodes a response to a client.
     pub fn encode(self, client: u64) -> Signal {
         match self {
-            Self::Record(partition, Record { offset, key, time, token }) => {
+            Self::Record { partition, record: Record { offset, key, time, token } } => {
                 signal(client, 0, partition, [offset, key, time], token)
             }
             Self::Fetched { partition, next, end } => signal(client, 1, partition, [next, end, 0], 0),
@@ -165,10 +168,10 @@ impl Response {
     }
 
     /// Decodes a response, and returns it with its client.
-    pub fn decode(Signal { words, token }: Signal) -> (u64, Self) {
+    pub fn decode(Signal { words, token }: Signal) -> (ClientId, Self) {
         let ((tag, small), [_, client, a, b, c]) = (header(&words), words);
         let response = match tag {
-            0 => Self::Record(small, Record { offset: a, key: b, time: c, token }),
+            0 => Self::Record { partition: small, record: Record { offset: a, key: b, time: c, token } },
             1 => Self::Fetched { partition: small, next: a, end: b },
             2 => Self::Flushed(None),
             3 => Self::Flushed(Some(Committable { id: a, epoch: small })),
@@ -284,7 +287,7 @@ mod tests {
             assert_eq!(Request::decode(request.encode(u64::MAX)), (u64::MAX, request));
         }
         for response in [
-            Response::Record(1, Record { offset: 2, key: 3, time: 4, token: 5 }),
+            Response::Record { partition: 1, record: Record { offset: 2, key: 3, time: 4, token: 5 } },
             Response::Fetched { partition: 1, next: 2, end: 3 },
             Response::Flushed(None),
             Response::Flushed(Some(committable)),

@@ -40,8 +40,8 @@ impl Deadlines {
         self.timer_is_set = false;
     }
 
-    /// Removes the next pending attempt whose deadline has passed, and returns its `(number, attempt)`.
-    pub fn pop_due(&mut self, now: Nanos, is_pending: impl Fn(u64, u32) -> bool) -> Option<(u64, u32)> {
+    /// Removes the next pending attempt whose deadline has passed.
+    pub fn pop_due(&mut self, now: Nanos, is_pending: impl Fn(u64, u32) -> bool) -> Option<ExpiredAttempt> {
         while let Some(&Deadline { at, number, attempt }) = self.queue.front() {
             let pending = is_pending(number, attempt);
             if pending && at > now {
@@ -49,7 +49,7 @@ impl Deadlines {
             }
             self.queue.pop_front();
             if pending {
-                return Some((number, attempt));
+                return Some(ExpiredAttempt { number, attempt });
             }
         }
         None
@@ -72,4 +72,12 @@ impl Deadlines {
         self.timer_is_set = true;
         Some(next.at.saturating_sub(now))
     }
+}
+
+/// An attempt whose deadline has passed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ExpiredAttempt {
+    /// The number of its request.
+    pub number: u64,
+    pub attempt: u32,
 }

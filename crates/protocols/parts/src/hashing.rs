@@ -53,39 +53,48 @@ pub fn ring_position(text: &str) -> u64 {
 /// A consistent-hashing ring (Karger et al. 1997) on which each node has several points, or virtual nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ring {
-    /// `(position, node)` pairs, sorted by position.
-    points: Vec<(u64, u32)>,
+    /// Sorted by position.
+    points: Vec<RingPoint>,
 }
 
 impl Ring {
     /// Builds a ring whose points are hashes of each node's `name`.
     pub fn new(nodes: impl Iterator<Item = u32>, points_per_node: u32, name: impl Fn(u32) -> String) -> Self {
-        let mut points: Vec<(u64, u32)> = nodes
+        let mut points: Vec<RingPoint> = nodes
             .flat_map(|node| {
                 let name = name(node);
                 (0..points_per_node)
-                    .map(move |point| (ring_position(&format!("{name}#{point}")), node))
+                    .map(move |point| RingPoint { position: ring_position(&format!("{name}#{point}")), node })
                     .collect::<Vec<_>>()
             })
             .collect();
-        sort_by_key(&mut points, |(position, _)| *position);
+        sort_by_key(&mut points, |point| point.position);
         Self { points }
     }
 
-    /// Returns the node with the next point clockwise from `position`, or 0 if the ring is empty.
+    /// Returns the node with the next point clockwise from `position`.
+    ///
+    /// # Panics
+    /// If the ring is empty.
     pub fn owner(&self, position: u64) -> u32 {
-        self.points.get(self.successor_index(position)).map_or(0, |(_, node)| *node)
+        self.points[self.successor_index(position)].node
     }
 
-    /// Returns the index in [`Self::points`] of the next point clockwise from `position`, or 0 if the ring is
-    /// empty.
+    /// Returns the index in [`Self::points`] of the next point clockwise from `position`.
     pub fn successor_index(&self, position: u64) -> usize {
-        let index = self.points.partition_point(|(point, _)| *point < position);
+        let index = self.points.partition_point(|point| point.position < position);
         if index < self.points.len() { index } else { 0 }
     }
 
-    /// Returns all `(position, node)` pairs, sorted by position. A node owns the arc that ends at its point.
-    pub fn points(&self) -> &[(u64, u32)] {
+    /// Returns all points, sorted by position.
+    pub fn points(&self) -> &[RingPoint] {
         &self.points
     }
+}
+
+/// A node's point on a hash ring. The node owns the arc that ends here.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct RingPoint {
+    pub position: u64,
+    pub node: u32,
 }

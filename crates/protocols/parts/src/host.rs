@@ -8,10 +8,11 @@
 use std::convert::Infallible;
 use std::sync::Arc;
 
+use netsplit_sim::history::OutcomeCounts;
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::digest;
 use netsplit_sim::node::{Action, Context, Message, NodeStatus};
-use netsplit_sim::scene::{NodeLabel, Note, Scene, SceneContext};
+use netsplit_sim::scene::{ClientServer, NodeLabel, Note, Scene, SceneContext};
 use netsplit_sim::telemetry::Exchange;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
@@ -54,7 +55,7 @@ impl<M: Message> Message for Envelope<M> {
     fn kind(&self) -> u8 {
         match self {
             // Only some systems have cancel requests, so those list the kind among their own.
-            Self::Client(ClientMessage::Cancel(..)) => FIRST_SERVER_KIND + M::CANCEL_KIND,
+            Self::Client(ClientMessage::Cancel { .. }) => FIRST_SERVER_KIND + M::CANCEL_KIND,
             Self::Client(message) => message.kind(),
             Self::Server(message) => FIRST_SERVER_KIND + message.kind(),
         }
@@ -240,7 +241,7 @@ fn label_clients(scene: &mut Scene, clients: &[(usize, &Client)], context: &Scen
     for (index, client) in clients {
         let node = *index as u32;
         if client.config().route == Route::Sticky && client.config().targets.len() > 1 {
-            scene.pinned_clients.push((node, Client::server(client).0));
+            scene.pinned_clients.push(ClientServer { client: node, server: Client::server(client).0 });
         }
         let activity = || client.activity(context.status(node).elapsed);
         match scene.labels.iter_mut().find(|label| label.node == node) {
@@ -439,7 +440,7 @@ where
     fn overview(nodes: &[Self], up: &[bool]) -> ClusterView {
         let mut clients = ClientTotals::default();
         for client in nodes.iter().filter_map(Self::client) {
-            let (answered, failed) = client.counts();
+            let OutcomeCounts { ok: answered, failed } = client.counts();
             clients.answered += answered;
             clients.failed += failed;
         }

@@ -17,13 +17,20 @@ struct Cursor {
     threshold: u64,
 }
 
+/// A backend that claims entries of the table in proportion to its weight.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WeightedBackend {
+    pub number: u32,
+    pub weight: u64,
+}
+
 /// Builds a lookup table that holds the owning backend of each entry.
 ///
-/// `backends` lists `(number, weight)` in turn order. `size` must be a prime greater than the number of
+/// The `backends` take turns in their order. `size` must be a prime greater than the number of
 /// backends. The table is empty if no backend has a positive weight.
-pub fn table(backends: &[(u32, u64)], name: impl Fn(u32) -> String, size: u32) -> Vec<u32> {
+pub fn table(backends: &[WeightedBackend], name: impl Fn(u32) -> String, size: u32) -> Vec<u32> {
     const FREE: u32 = u32::MAX;
-    let max_weight = backends.iter().map(|(_, weight)| *weight).max().unwrap_or(0);
+    let max_weight = backends.iter().map(|backend| backend.weight).max().unwrap_or(0);
     if max_weight == 0 {
         return Vec::new();
     }
@@ -31,7 +38,7 @@ pub fn table(backends: &[(u32, u64)], name: impl Fn(u32) -> String, size: u32) -
     let mut table = vec![FREE; size as usize];
     let mut cursors: Vec<Cursor> = backends
         .iter()
-        .map(|&(backend, weight)| {
+        .map(|&WeightedBackend { number: backend, weight }| {
             let name = name(backend);
             let offset = ring_position(&format!("{name}/offset")) % size;
             let skip = ring_position(&format!("{name}/skip")) % (size - 1) + 1;
@@ -63,10 +70,10 @@ pub fn table(backends: &[(u32, u64)], name: impl Fn(u32) -> String, size: u32) -
 
 #[cfg(test)]
 mod tests {
-    use super::table;
+    use super::{WeightedBackend, table};
 
     fn unweighted_table(backends: impl Iterator<Item = u32>, size: u32) -> Vec<u32> {
-        let backends: Vec<(u32, u64)> = backends.map(|number| (number, 1)).collect();
+        let backends: Vec<_> = backends.map(|number| WeightedBackend { number, weight: 1 }).collect();
         table(&backends, |number| format!("b{number}"), size)
     }
 
@@ -101,7 +108,7 @@ mod tests {
 
     #[test]
     fn entries_are_proportional_to_weights() {
-        let weighted = table(&[(0, 1), (1, 2), (2, 4)], |number| format!("b{number}"), 65_537);
+        let weighted = table(&[WeightedBackend { number: 0, weight: 1 }, WeightedBackend { number: 1, weight: 2 }, WeightedBackend { number: 2, weight: 4 }], |number| format!("b{number}"), 65_537);
         let counts = entries_per_backend(&weighted, 3);
         for (count, weight) in counts.iter().zip([1.0, 2.0, 4.0]) {
             let ideal = 65_537.0 * weight / 7.0;

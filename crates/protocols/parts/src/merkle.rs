@@ -11,19 +11,22 @@ pub const LEAVES: usize = 8;
 /// The number of levels below the root.
 pub const DEPTH: u8 = LEAVES.trailing_zeros() as u8;
 
-/// A clockwise range `(start, end)` of ring positions that excludes `start` and includes `end`. If both are
-/// equal, it is the whole ring.
-pub type RingRange = (u64, u64);
+/// A clockwise range of ring positions that excludes `start` and includes `end`. If both are equal, it is the whole ring.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct RingRange {
+    pub start: u64,
+    pub end: u64,
+}
 
 /// Returns whether `position` lies in `range`.
 pub fn contains(range: &RingRange, position: u64) -> bool {
-    let (start, end) = *range;
+    let RingRange { start, end } = *range;
     if start < end { start < position && position <= end } else { position > start || position <= end }
 }
 
 /// Returns the number of positions in `range`.
 pub fn size(range: &RingRange) -> u128 {
-    let (start, end) = *range;
+    let RingRange { start, end } = *range;
     match end.wrapping_sub(start) {
         0 => 1 << 64,
         size => u128::from(size),
@@ -32,7 +35,7 @@ pub fn size(range: &RingRange) -> u128 {
 
 /// Returns the leaf that covers `position` in the tree of `range`.
 pub fn leaf_index(range: &RingRange, position: u64) -> usize {
-    let (start, _) = *range;
+    let RingRange { start, .. } = *range;
     // The range excludes `start`, so its first position has offset 0.
     let offset = u128::from(position.wrapping_sub(start).wrapping_sub(1));
     (offset * LEAVES as u128 / size(range)) as usize
@@ -40,15 +43,15 @@ pub fn leaf_index(range: &RingRange, position: u64) -> usize {
 
 /// Returns the part of `range` that a leaf covers.
 pub fn leaf_range(range: &RingRange, leaf: usize) -> RingRange {
-    let (start, _) = *range;
+    let RingRange { start, .. } = *range;
     let boundary = |leaf: usize| start.wrapping_add((size(range) * leaf as u128 / LEAVES as u128) as u64);
-    (boundary(leaf), boundary(leaf + 1))
+    RingRange { start: boundary(leaf), end: boundary(leaf + 1) }
 }
 
 /// Compares two trees for display. Appends a row for the root at `depth`, then recurses into both halves if
 /// the trees differ.
 pub fn diff_trees(range: RingRange, depth: u8, trees: [&[u64]; 2], rows: &mut Vec<TreeRow>) {
-    let (start, end) = range;
+    let RingRange { start, end } = range;
     let same = trees[0] == trees[1];
     let value = if same { "same" } else { "differs" };
     // Show the top 16 bits of each end of the range.
@@ -59,8 +62,8 @@ pub fn diff_trees(range: RingRange, depth: u8, trees: [&[u64]; 2], rows: &mut Ve
         return;
     }
     let middle = start.wrapping_add((size(&range) / 2) as u64);
-    diff_trees((start, middle), depth + 1, trees.map(|tree| &tree[..half]), rows);
-    diff_trees((middle, end), depth + 1, trees.map(|tree| &tree[half..]), rows);
+    diff_trees(RingRange { start, end: middle }, depth + 1, trees.map(|tree| &tree[..half]), rows);
+    diff_trees(RingRange { start: middle, end }, depth + 1, trees.map(|tree| &tree[half..]), rows);
 }
 
 /// Returns the hash of the tree node at `index` on `level`, counting the root as level 0. An empty subtree
@@ -78,10 +81,11 @@ mod tests {
 
     #[test]
     fn a_position_lies_in_the_range_of_its_leaf() {
-        for range in [(0, 1 << 63), (7, 7), (u64::MAX - 899, 1_100), (3, 11)] {
+        for (start, end) in [(0, 1 << 63), (7, 7), (u64::MAX - 899, 1_100), (3, 11)] {
+let range = RingRange { start, end };
             let step = (size(&range) / 97).max(1);
             for sample in 0..(size(&range) / step).min(97) {
-                let position = range.0.wrapping_add(1).wrapping_add((sample * step) as u64);
+                let position = start.wrapping_add(1).wrapping_add((sample * step) as u64);
                 assert!(contains(&range, position), "{range:?}");
                 assert!(contains(&leaf_range(&range, leaf_index(&range, position)), position), "{range:?}");
             }

@@ -12,8 +12,12 @@
 
 use netsplit_sim::history::Function;
 
-/// The expected value of a compare-and-set that expects 0, because 0 there means that the key has no value.
+/// The expected value of a compare-and-set that expects 0, because 0 there is
+/// [`Operation::ABSENT`](netsplit_sim::history::Operation::ABSENT).
 pub const EXPECTS_ZERO: u64 = 1 << 63;
+
+/// How often the workload picks a function, relative to the others of its kind.
+pub type Weight = u32;
 
 /// The sequential specification of an object, against which the client history is checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,7 +77,7 @@ pub struct Object {
     ///
     /// The workload first chooses between a read and an update according to `workload.read_share`, then picks
     /// a function of that kind by weight. A function with weight 0 can only be invoked manually.
-    pub functions: &'static [(Function, u32)],
+    pub functions: &'static [(Function, Weight)],
     /// The id of the promise in `Algorithm::promises` that an incorrect history violates.
     pub promise: &'static str,
     /// Whether the system's own nodes invoke these functions, instead of the workload's clients. Such
@@ -134,7 +138,7 @@ impl Object {
     /// `workload.keys` bank accounts, numbered from 0, each with an initial balance of 100.
     ///
     /// `Transfer` moves the amount `value` from account `key` to account `expected`, which may be the same
-    /// account. Its answer is 1, or 0 if the funds are insufficient. The answer to `Balances` is a list that
+    /// account. It is declined if the funds are insufficient. The answer to `Balances` is a list that
     /// alternates between account and balance.
     pub const ACCOUNTS: Self = Self {
         model: Model::Accounts(100),
@@ -184,7 +188,7 @@ impl Object {
 
     /// Returns the functions that the workload generates, each with its weight. A background object has none, because it is
     /// for the system's own nodes.
-    pub fn generated_functions(&self) -> impl Iterator<Item = (Function, u32)> {
+    pub fn generated_functions(&self) -> impl Iterator<Item = (Function, Weight)> {
         let functions: &[_] = if self.is_background { &[] } else { self.functions };
         functions.iter().copied().filter(|(_, weight)| *weight > 0)
     }

@@ -32,7 +32,7 @@ impl WriteOrigin {
         let replica = ctx.me();
         let last_received =
             stored.and_then(|it| if it.replica == replica { it.last_received } else { Some(it.accepted_at) });
-        DisplayOnly(Self { replica, accepted_at: ctx.time_for_scene().0, last_received })
+        DisplayOnly::new(Self { replica, accepted_at: *ctx.time_for_scene(), last_received })
     }
 
     /// Returns `None` if `winner` is an ordinary successor of this write.

@@ -14,7 +14,7 @@
 use netsplit_sim::draw;
 use netsplit_sim::small;
 
-use crate::hashing::{Ring, ring_position};
+use crate::hashing::{RingPoint, Ring, ring_position};
 use crate::{choices, keyhash, names};
 
 const SLOTS: u64 = 1024;
@@ -127,7 +127,7 @@ impl Placement {
             Strategy::Ring => {
                 let (before_key, after_key) = self.ring.points().split_at(self.ring.successor_index(hash));
                 let mut owners: Vec<u32> = Vec::with_capacity(replicas);
-                for (_, server) in after_key.iter().chain(before_key) {
+                for RingPoint { node: server, .. } in after_key.iter().chain(before_key) {
                     if !owners.contains(server) {
                         owners.push(*server);
                     }
@@ -275,8 +275,8 @@ mod tests {
         let placement = placement(Strategy::Ring, 1000, 100);
         let points = placement.ring().points();
         let mut arc_lengths = vec![0.0; 1000];
-        for (index, (position, server)) in points.iter().enumerate() {
-            let (previous, _) = points[(index + points.len() - 1) % points.len()];
+        for (index, RingPoint { position, node: server }) in points.iter().enumerate() {
+            let RingPoint { position: previous, .. } = points[(index + points.len() - 1) % points.len()];
             arc_lengths[*server as usize] += position.wrapping_sub(previous) as f64;
         }
         let deviation = relative_deviation(&arc_lengths);

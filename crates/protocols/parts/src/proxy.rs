@@ -48,7 +48,7 @@ pub enum Notice {
     /// From the autoscaler to a balancer: this many backends are in service, counted from the first.
     InService(u32),
     /// From the service to a worker node: the container with this key has used this much more CPU time.
-    CpuUsed(u64, Nanos),
+    CpuUsed { container: u64, time: Nanos },
     /// From the service to its consumer: it polls before another attempt at a message.
     Polled,
 }
@@ -61,7 +61,7 @@ impl Notice {
             Self::Watch(number) => [1, number, 0, 0, 0],
             Self::Started(number) => [2, number, 0, 0, 0],
             Self::InService(count) => [3, count as u64, 0, 0, 0],
-            Self::CpuUsed(container, time) => [4, container, time, 0, 0],
+            Self::CpuUsed { container, time } => [4, container, time, 0, 0],
             Self::Polled => [5, 0, 0, 0, 0],
         }
     }
@@ -72,7 +72,7 @@ impl Notice {
             0 => Self::Cancel,
             1 => Self::Watch(number),
             3 => Self::InService(number as u32),
-            4 => Self::CpuUsed(number, time),
+            4 => Self::CpuUsed { container: number, time },
             5 => Self::Polled,
             _ => Self::Started(number),
         }

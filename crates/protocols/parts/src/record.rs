@@ -24,6 +24,7 @@ use crate::fault_model::FaultModel;
 use crate::node_params::NodeParams;
 use crate::node_roles::{CLIENT, SERVER};
 use crate::operations::Object;
+pub use crate::ranges::ServerCount;
 use crate::workload::Workload;
 
 /// Everything that a system's crate declares. The crate exports it as `SYSTEM`, which must be a `const`, so that the
@@ -47,15 +48,15 @@ pub struct Algorithm {
     pub pattern: &'static Pattern,
     /// Other patterns that it illustrates.
     pub other_patterns: &'static [&'static Pattern],
-    /// The prefix of its Fluent ids, if several records share their texts. Empty to use `id`.
-    pub message_prefix: &'static str,
-    /// The id of the algorithm that supersedes this one within the same pattern, or empty if none does. A
-    /// superseded algorithm is no longer offered, but documents and links that name it still open.
-    pub superseded_by: &'static str,
+    /// The prefix of its Fluent ids in place of `id`, if several records share their texts.
+    pub message_prefix: Option<&'static str>,
+    /// The id of the algorithm that supersedes this one within the same pattern. A superseded algorithm is no longer
+    /// offered, but documents and links that name it still open.
+    pub superseded_by: Option<&'static str>,
     /// The version of its behavior. Increase it whenever the same scenario produces a different run.
     pub semantics: u32,
-    /// The number of servers, as `(min, max, default)`.
-    pub nodes: (u32, u32, u32),
+    /// The number of servers.
+    pub nodes: ServerCount,
     /// The number of additional nodes that actions may add during a run.
     pub spares: u32,
     /// Its parameters, usually the `TABLE` that [`parameters!`](crate::parameters) generates.
@@ -64,9 +65,8 @@ pub struct Algorithm {
     pub presets: &'static [Preset],
     /// The products' own names for its parameters.
     pub aliases: &'static [Alias],
-    /// Products that a document may name instead of the algorithm, each with the id of its preset, or "" if
-    /// it needs none.
-    pub products: &'static [(&'static str, &'static str)],
+    /// Products that a document may name instead of the algorithm.
+    pub products: &'static [ProductName],
     /// How to find the node that a fault on `"leader"` targets.
     pub leader: Leader,
     /// Its kinds of node, indexed by [`NodeMeta::role`]; see [`crate::node_roles`]. The server count in
@@ -78,9 +78,8 @@ pub struct Algorithm {
     /// Its kinds of message, indexed by `Message::kind`. A system with clients starts with
     /// [`REQUESTS`](crate::client::REQUESTS) or [`JOBS`](crate::client::JOBS).
     pub messages: &'static [MessageKind],
-    /// Renamed kinds of message that documents may still use, as `(old name, new name)`. The new name is
-    /// empty if the kind was removed.
-    pub former: &'static [(&'static str, &'static str)],
+    /// Renamed and removed kinds of message that documents may still use.
+    pub former: &'static [FormerMessage],
     /// How the page arranges its nodes.
     pub layout: Layout,
     /// The meaning of the colors of nodes, cells and bands.
@@ -93,9 +92,8 @@ pub struct Algorithm {
     pub start: Start,
     /// Its series in addition to the common metrics. Their values come from `overview().values`.
     pub series: &'static [Series],
-    /// Its timeline lanes in addition to the fault lane, as `(id, label)`. Their contents come from
-    /// `overview().bands`.
-    pub lanes: &'static [(&'static str, &'static str)],
+    /// The ids of its timeline lanes in addition to the fault lane. Their contents come from `overview().bands`.
+    pub lanes: &'static [&'static str],
     /// The ids of series that are also drawn on the timeline.
     pub timeline_series: &'static [&'static str],
     /// Plots of one series against another.
@@ -157,14 +155,32 @@ impl Cap {
     }
 }
 
+/// A product's name for an algorithm.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ProductName {
+    pub name: &'static str,
+    /// The id of the preset with the product's defaults, if it needs one.
+    pub preset: Option<&'static str>,
+}
+
+/// A former name of a kind of message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FormerMessage {
+    pub name: &'static str,
+    /// Its present name, unless the kind was removed.
+    pub successor: Option<&'static str>,
+}
+
 /// A plot of one series against another, next to the curve that theory predicts.
 pub struct Plot {
     /// The suffix of its Fluent id, `plot-…`, which has the attributes `.along` and `.theory`.
     pub id: &'static str,
     /// The id of the series on the x-axis.
     pub x_series: &'static str,
-    /// The id of the series on the y-axis, and a function that maps its value to a fraction from 0 to 1.
-    pub y_series: (&'static str, fn(f64) -> f64),
+    /// The id of the series on the y-axis.
+    pub y_series: &'static str,
+    /// Maps that series' value to a fraction from 0 to 1.
+    pub y_fraction: fn(f64) -> f64,
     /// Returns the fraction that theory predicts for a value on the x-axis.
     pub theory: fn(f64) -> f64,
 }
@@ -197,10 +213,10 @@ impl Algorithm {
         id: "",
         pattern: REPLICATION,
         other_patterns: &[],
-        message_prefix: "",
-        superseded_by: "",
+        message_prefix: None,
+        superseded_by: None,
         semantics: 1,
-        nodes: (1, 15, 5),
+        nodes: ServerCount { min: 1, max: 15, default: 5 },
         spares: 0,
         params: &[],
         presets: &[],
@@ -412,8 +428,8 @@ pub struct Setup {
     pub overrides: Vec<(String, Settings)>,
     /// The latency, loss and transport of each link.
     pub network: Network,
-    /// `(node name, zone index)` for each node that is assigned to a zone.
-    pub zones: Vec<(String, u16)>,
+    /// The nodes that are assigned to a zone.
+    pub zones: Vec<NodeZone>,
     /// The load that clients generate.
     pub workload: Workload,
 }
@@ -436,7 +452,16 @@ impl Setup {
     /// Returns metadata for a node with its assigned zone and the default CPU and disk. `role` is an index
     /// into [`Algorithm::roles`].
     pub fn meta(&self, name: String, role: u8) -> NodeMeta {
-        let zone = self.zones.iter().find(|(node, _)| *node == name).map_or(0, |(_, zone)| *zone);
+        let zone = self.zones.iter().find(|NodeZone { node, .. }| *node == name).map_or(0, |NodeZone { zone, .. }| *zone);
         NodeMeta { zone, ..NodeMeta::new(name, role) }
     }
+}
+
+/// The zone of one node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NodeZone {
+    /// The node's name.
+    pub node: String,
+    /// The zone's index.
+    pub zone: u16,
 }

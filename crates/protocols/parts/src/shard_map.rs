@@ -47,18 +47,23 @@ pub fn slot_start(slot: usize, slot_count: usize) -> u32 {
     (((slot as u64) << 32) / slot_count.max(1) as u64) as u32
 }
 
-/// Converts a ring of equal slots to arcs, merging identical neighbors.
-///
-/// Each slot is `Some((owner, moving_from))`, or `None` if it is unassigned. `moving_from` is the previous
-/// owner of a slot that is migrating.
-pub fn arcs(slots: &[Option<(u32, Option<u32>)>]) -> Vec<RingArc> {
+/// The node that owns a slot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SlotOwner {
+    pub owner: u32,
+    /// The previous owner, while the slot is migrating.
+    pub moving_from: Option<u32>,
+}
+
+/// Converts a ring of equal slots to arcs, merging identical neighbors. An unassigned slot is `None`.
+pub fn arcs(slots: &[Option<SlotOwner>]) -> Vec<RingArc> {
     let mut arcs: Vec<RingArc> = Vec::new();
     let mut previous_slot = None;
     for (index, slot) in slots.iter().copied().enumerate() {
         let end = slot_start(index + 1, slots.len());
         match (slot, arcs.last_mut()) {
             (Some(_), Some(last_arc)) if slot == previous_slot => last_arc.to = end,
-            (Some((owner, moving_from)), _) => {
+            (Some(SlotOwner { owner, moving_from }), _) => {
                 arcs.push(RingArc { from: slot_start(index, slots.len()), to: end, owner, moving_from });
             }
             (None, _) => {}

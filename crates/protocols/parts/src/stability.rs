@@ -37,7 +37,8 @@ impl StabilityTracker {
         &mut self,
         node_count: usize,
         up: &[bool],
-        (node, now): (usize, Nanos),
+        node: usize,
+ now: Nanos,
         min_duration: Nanos,
     ) -> bool {
         let up = &up[..node_count];

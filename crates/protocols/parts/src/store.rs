@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::history::{Cause, Function, Operation};
+use netsplit_sim::history::{Conditional, StoredValue, Key, Cause, Function, Operation};
 use netsplit_sim::small::{Map, Window};
 
 use crate::client::Answer;
@@ -118,12 +118,11 @@ impl Store {
                 None
             }
             Function::Cas => {
-                // An expected value of 0 stands for a missing key.
-                let matches = self.values.get(&operation.key).copied().unwrap_or(0) == operation.expected;
+                let matches = self.values.get(&operation.key).copied().unwrap_or(Operation::ABSENT) == operation.expected;
                 if matches {
                     self.values.insert(operation.key, operation.value);
                 }
-                Some(u64::from(matches))
+                Conditional::applied_if(matches).encode()
             }
             _ => None,
         };
@@ -156,8 +155,8 @@ impl Store {
         self.values.get(&key).copied()
     }
 
-    /// Iterates over `(key, value)` pairs in key order.
-    pub fn iter(&self) -> impl Iterator<Item = (u64, u64)> + '_ {
+    /// Iterates over the contents in key order.
+    pub fn iter(&self) -> impl Iterator<Item = (Key, StoredValue)> + '_ {
         self.values.iter().map(|(key, value)| (*key, *value))
     }
 

@@ -54,8 +54,8 @@ pub struct TrueTime {
 /// A machine's time daemon, which corrects the clock each time it polls the masters.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Daemon {
-    /// The number of the latest poll, and the clock error that it found (ns).
-    last_poll: Option<(u64, i64)>,
+    /// The number of the latest poll, and the clock error that it found.
+    last_poll: Option<(Nanos, i64)>,
 }
 
 impl Daemon {

@@ -30,7 +30,7 @@ fn run_and_observe(setup: &Setup, algorithm: &Algorithm) -> Vec<Observation> {
 fn count_invocations(observations: &[Observation]) -> BTreeMap<Function, u64> {
     let mut counts = BTreeMap::new();
     for observation in observations {
-        if let ObservationKind::Invoke(operation, _) = observation.kind {
+        if let ObservationKind::Invoke { operation, .. } = observation.kind {
             *counts.entry(operation.function).or_default() += 1;
         }
     }
@@ -51,7 +51,7 @@ fn the_workload_invokes_every_declared_function_and_no_other() {
 #[test]
 fn clients_of_every_system_invoke_only_declared_functions() {
     for algorithm in algorithms() {
-        let mut setup = baseline(algorithm).nodes(algorithm.nodes.2).build();
+        let mut setup = baseline(algorithm).nodes(algorithm.nodes.default).build();
         setup.network =
             Network::uniform(Profile::new(Distribution::Constant(MILLISECOND), algorithm.transport));
         for function in count_invocations(&run_and_observe(&setup, algorithm)).into_keys() {
@@ -73,11 +73,11 @@ fn a_client_remembers_the_server_for_each_key() {
     let mut repeat_latencies = Vec::new();
     for observation in &observations {
         match observation.kind {
-            ObservationKind::Invoke(operation, _) => {
+            ObservationKind::Invoke { operation, .. } => {
                 operations.insert((observation.node, operation.number), operation);
                 start_times.insert((observation.node, operation.number), observation.time);
             }
-            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
+            ObservationKind::Complete { number, outcome: Outcome::Ok(_), .. } => {
                 let key = operations[&(observation.node, number)].key;
                 let latency = observation.time - start_times[&(observation.node, number)];
                 if !accessed_keys.insert((observation.node, key)) {
@@ -117,7 +117,7 @@ fn a_manual_operation_is_rejected_unless_clients_may_invoke_it() {
     let enqueued = observations.iter().filter(|observation| {
         matches!(
             observation.kind,
-            ObservationKind::Invoke(Operation { function: Function::Enqueue, value: 7, .. }, _)
+            ObservationKind::Invoke { operation: Operation { function: Function::Enqueue, value: 7, .. }, .. }
         )
     });
     assert_eq!((rejected, enqueued.count()), (2, 1));
@@ -138,10 +138,10 @@ fn a_transaction_returns_one_list_for_each_read_step() {
     let mut nonempty_reads = 0;
     for observation in observations {
         match observation.kind {
-            ObservationKind::Invoke(operation, _) => {
+            ObservationKind::Invoke { operation, .. } => {
                 step_list_ids.insert((observation.node, operation.number), operation.value);
             }
-            ObservationKind::Complete(number, Outcome::Ok(Some(result_id)), _) => {
+            ObservationKind::Complete { number, outcome: Outcome::Ok(Some(result_id)), .. } => {
                 let (steps, result) = (
                     sim.core().lists.get(step_list_ids[&(observation.node, number)]),
                     sim.core().lists.get(result_id),

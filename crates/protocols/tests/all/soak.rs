@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use netsplit_parts::record::ServerCount;
 use netsplit_protocols::parts::workload::{Arrivals, Workload};
 use netsplit_protocols::registry::{self, Algorithm, Setup};
 use netsplit_sim::chaos;
@@ -28,7 +29,7 @@ const MIN_RUNS: u64 = 4;
 /// Draws the number of servers, the network and the workload for a seed.
 fn random_setup(algorithm: &Algorithm, seed: u64) -> Setup {
     let bits = |purpose| draw::keyed(draw::mix(seed), purpose);
-    let (min_nodes, max_nodes, default_nodes) = algorithm.nodes;
+    let ServerCount { min: min_nodes, max: max_nodes, default: default_nodes } = algorithm.nodes;
     let spread = (max_nodes - min_nodes + 1).min(default_nodes + 2);
     // An algorithm that tolerates datagrams also runs over streams in a quarter of the runs.
     let datagrams = algorithm.transport == Transport::Datagram && bits(1) % 4 > 0;
@@ -70,7 +71,7 @@ impl Tally {
     ) -> Result<(), String> {
         for observation in observations.drain(..) {
             match observation.kind {
-                ObservationKind::Invoke(operation, _) => {
+                ObservationKind::Invoke { operation, .. } => {
                     let before = self.open.insert((observation.node.0, operation.number), observation.time);
                     if before.is_some() {
                         return Err(format!(
@@ -79,7 +80,7 @@ impl Tally {
                         ));
                     }
                 }
-                ObservationKind::Complete(number, outcome, _) => {
+                ObservationKind::Complete { number, outcome, .. } => {
                     if self.open.remove(&(observation.node.0, number)).is_none() {
                         return Err(format!(
                             "operation {number} of client {} ended without having begun",

@@ -1,5 +1,6 @@
 //! A harness for unit-testing a single node.
 
+use crate::queue::DueEvent;
 use crate::core::{EventKind, NodeMeta};
 use crate::distribution::Distribution;
 use crate::history::ObservationKind;
@@ -77,9 +78,9 @@ struct PendingSync {
 /// Everything that a node did while handling one event on a [`Bench`].
 #[derive(Clone, Debug)]
 pub struct StepOutput<M, T> {
-    /// The messages that it sent, each as `(receiver, message)`, in order.
+    /// The messages that it sent, in order, each with its receiver.
     pub sent: Vec<(NodeId, M)>,
-    /// The timers that it set and did not cancel, each as `(delay, timer)`.
+    /// The timers that it set and did not cancel, each with its delay.
     pub timers_set: Vec<(Nanos, T)>,
     /// The number of syncs that it requested.
     pub syncs: usize,
@@ -116,7 +117,7 @@ impl<N: Node> Bench<N> {
         let Cluster { core, nodes } = &mut self.cluster;
         nodes.run_handler_with_disk(core, self.me.0, handler);
         let mut output = StepOutput { sent: Vec::new(), timers_set: Vec::new(), syncs: 0, notes: Vec::new() };
-        while let Some((at, slot)) = core.queue.pop(Nanos::MAX) {
+        while let Some(DueEvent { time: at, slot }) = core.queue.pop(Nanos::MAX) {
             let event = core.slots[slot as usize];
             let payload = std::mem::replace(
                 nodes.payloads.get_mut(slot as usize).unwrap_or(&mut Payload::None),
@@ -136,7 +137,7 @@ impl<N: Node> Bench<N> {
             }
         }
         let notes = core.observations.drain(..).filter_map(|observation| match observation.kind {
-            ObservationKind::Note(text, _) => Some(text),
+            ObservationKind::Note { text, .. } => Some(text),
             _ => None,
         });
         output.notes.extend(notes);

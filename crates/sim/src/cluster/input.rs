@@ -37,7 +37,7 @@ impl Engine<'_> {
                 self.core.port.query_time = 0;
                 let number =
                     self.core.observations[earlier..].iter().find_map(|observation| match observation.kind {
-                        ObservationKind::Invoke(operation, _) => Some(operation.number),
+                        ObservationKind::Invoke { operation, .. } => Some(operation.number),
                         _ => None,
                     });
                 self.core.port.outputs.push((node, Outbound::Started { ticket, number }));

@@ -29,6 +29,7 @@ mod twins;
 use std::any::Any;
 use std::ops::ControlFlow;
 
+use crate::queue::DueEvent;
 use crate::composite::Member;
 use crate::core::{Core, Event, EventKind, InFlight, NodeMeta};
 use crate::fault::{Entry, Fault};
@@ -384,7 +385,7 @@ impl<N: Node> Simulation for Cluster<N> {
         // Canceled and parked events do not count, so the inner loop runs until one is recorded.
         for _ in (0..max_events).rev() {
             loop {
-                let Some((time, slot)) = self.core.queue.pop(until) else {
+                let Some(DueEvent { time, slot }) = self.core.queue.pop(until) else {
                     return advance_to(&mut self.core, until);
                 };
                 self.core.now = time;

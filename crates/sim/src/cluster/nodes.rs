@@ -8,7 +8,7 @@ use std::collections::VecDeque;
 
 use std::sync::Arc;
 
-use crate::core::Core;
+use crate::core::{WriteCounts, Core};
 use crate::history::ObservationKind;
 use crate::node::{Action, Context, Ctx, Message, Node, NodeId, NodeStatus, Sink, Storage};
 use crate::trace::Hash;
@@ -235,7 +235,7 @@ impl<N: Node> Nodes<N> {
     pub(super) fn recover(&mut self, core: &mut Core, node: u32) {
         let disk = &mut self.disks[node as usize];
         if disk.with_cache().is_some_and(|files| files.recovery_syncs()) {
-            let (written, _) = core.write_counts(NodeId(node));
+            let WriteCounts { total: written, .. } = core.write_counts(NodeId(node));
             core.mark_durable(NodeId(node), written);
             disk.make_durable(written);
         }
@@ -322,7 +322,7 @@ impl<N: Node> AnyNodes for Nodes<N> {
     }
 
     fn drop_page_cache(&mut self, core: &mut Core, node: u32) -> u64 {
-        let (written, lost) = core.write_counts(NodeId(node));
+        let WriteCounts { total: written, at_risk: lost } = core.write_counts(NodeId(node));
         let disk = &mut self.disks[node as usize];
         disk.make_durable(written - lost);
         disk.pending.clear();

@@ -31,7 +31,7 @@ impl Engine<'_> {
     fn run_fault(&mut self, index: u32, fault: &Fault, edge: Edge) {
         let starts = edge == Edge::Start;
         assert!(starts != self.core.active.contains(&index), "a fault must start once, and then end once");
-        self.core.observe_if_listening(SCHEDULE_NODE, ObservationKind::Fault(index, starts));
+        self.core.observe_if_listening(SCHEDULE_NODE, ObservationKind::Fault { entry: index, is_start: starts });
         if starts {
             self.core.active.push(index);
             crate::small::sort(&mut self.core.active);
@@ -65,7 +65,7 @@ impl Engine<'_> {
                 fault.message.is_some_and(|name| self.apply_to_message(&name, &fault.kind))
             }
             // These have only ongoing effects.
-            FaultKind::Partition(_) | FaultKind::TrafficSpike(_) | FaultKind::HotKey(..) => true,
+            FaultKind::Partition(_) | FaultKind::TrafficSpike(_) | FaultKind::HotKey { .. } => true,
             kind => {
                 let mut had_effect = false;
                 for node in self.core.selected(&fault.from) {
@@ -157,11 +157,11 @@ impl Engine<'_> {
             | FaultKind::Flap(_)
             | FaultKind::Loss(_)
             | FaultKind::Duplicate(_)
-            | FaultKind::Reorder(..)
+            | FaultKind::Reorder { .. }
             | FaultKind::Latency(_)
             | FaultKind::Bandwidth(_)
             | FaultKind::TrafficSpike(_)
-            | FaultKind::HotKey(..)
+            | FaultKind::HotKey { .. }
             | FaultKind::DropMessage
             | FaultKind::DelayMessage(_)
             | FaultKind::DuplicateMessage(_) => {}
@@ -219,7 +219,7 @@ impl Engine<'_> {
     fn run_action(&mut self, index: u32, action: &Action) {
         // An action is observed like the start of a fault.
         let started = true;
-        self.core.observe_if_listening(SCHEDULE_NODE, ObservationKind::Fault(index, started));
+        self.core.observe_if_listening(SCHEDULE_NODE, ObservationKind::Fault { entry: index, is_start: started });
         let had_effect = match (action.id.as_str(), action.node) {
             ("add_node", node) => self.add_node(node),
             (_, Some(node)) => self.offer_action(node.0, action),

@@ -240,7 +240,7 @@ impl Member {
             // Clients and delegates are part of their hosts, which measure their own requests.
             let Wiring { hosts, clients, delegates } = &*self.wiring;
             let is_hosted = clients.contains(&measurement.node) || delegates.contains(&measurement.node);
-            if !is_hosted || !matches!(measurement.measured, crate::telemetry::Measured::Exchange(..)) {
+            if !is_hosted || !matches!(measurement.measured, crate::telemetry::Measured::Exchange { .. }) {
                 measurement.node = hosts[measurement.node.index()];
                 front.port.measurements.push(measurement);
             }
@@ -300,7 +300,7 @@ impl Member {
     fn route_observation(&mut self, mut observation: Observation, front: &mut Core) {
         let node = observation.node;
         match &mut observation.kind {
-            &mut ObservationKind::Complete(number, outcome, _) => {
+            &mut ObservationKind::Complete { number, outcome, .. } => {
                 // If the client crashed, so did the caller.
                 if let Some(ticket) = self.tickets.remove(&(node.0, number))
                     && outcome != Outcome::Unknown(Cause::ClientCrash)
@@ -309,7 +309,7 @@ impl Member {
                     self.send_to_host(node, Input::Returned { ticket, outcome, value }, front);
                 }
             }
-            ObservationKind::Fault(entry, _) => *entry = self.front_entry(*entry),
+            ObservationKind::Fault { entry, .. } => *entry = self.front_entry(*entry),
             ObservationKind::NoEffect(entry) => {
                 *entry = self.front_entry(*entry);
                 if front.entries[*entry as usize].targets_message() {

@@ -15,7 +15,7 @@ pub(super) fn project(fault: &Fault, front: &Core, member: &Member) -> Option<Fa
     };
     match &fault.kind {
         // Traffic enters through the front.
-        FaultKind::TrafficSpike(_) | FaultKind::HotKey(..) => None,
+        FaultKind::TrafficSpike(_) | FaultKind::HotKey { .. } => None,
         FaultKind::DropMessage | FaultKind::DelayMessage(_) | FaultKind::DuplicateMessage(_) => {
             Some(Fault { message: Some(local_message(fault.message?, member)?), ..fault.clone() })
         }

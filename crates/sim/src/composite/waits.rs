@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use crate::chunked::Chunked;
 use crate::core::Core;
 use crate::node::NodeId;
-use crate::time::Nanos;
+use crate::time::{TimeRange, Nanos};
 use crate::trace::Kind;
 
 /// The number of calls whose requests can be on their way. It bounds the memory for those that never arrive.
@@ -23,10 +23,8 @@ pub struct QueueWait {
     pub server: NodeId,
     /// When it joined the queue.
     pub arrived: Nanos,
-    /// When a worker took it, or `Nanos::MAX` if no worker has finished it yet.
-    pub dequeued: Nanos,
-    /// When the worker finished, or `Nanos::MAX`.
-    pub served: Nanos,
+    /// When a worker worked on it. `None` until a worker has finished it.
+    pub service: Option<TimeRange>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -69,14 +67,14 @@ impl Waits {
                 let tail = core.slots.get(core.machines[server.index()].queue_tail as usize);
                 let Some(message) = tail.filter(|message| message.cause == core.events) else { return };
                 let wait =
-                    QueueWait { ticket, server, arrived: core.now, dequeued: Nanos::MAX, served: Nanos::MAX };
+                    QueueWait { ticket, server, arrived: core.now, service: None };
                 let incarnation = core.nodes[server.index()].incarnation;
                 self.queued.insert(core.events, Queued { wait, demand: message.aux, incarnation });
             }
             Kind::Served => {
                 let Some(Queued { wait, demand, .. }) = self.queued.remove(&record.cause()) else { return };
                 let dequeued = core.now.saturating_sub(core.work_duration(server, demand)).max(wait.arrived);
-                self.served.push(QueueWait { dequeued, served: core.now, ..wait });
+                self.served.push(QueueWait { service: Some(TimeRange { start: dequeued, end: core.now }), ..wait });
             }
             // A crash empties the queue.
             Kind::Schedule | Kind::Start => self
@@ -88,7 +86,7 @@ impl Waits {
 
     /// Iterates over the waits that had not ended before `time`.
     pub(super) fn since(&self, time: Nanos) -> impl Iterator<Item = QueueWait> {
-        let served = self.served.iter().rev().take_while(move |wait| wait.served >= time);
+        let served = self.served.iter().rev().take_while(move |wait| wait.service.is_some_and(|service| service.end >= time));
         served.copied().chain(self.queued.values().map(|call| call.wait))
     }
 

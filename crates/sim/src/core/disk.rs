@@ -132,11 +132,10 @@ impl Core {
         Some(written)
     }
 
-    /// Returns `(total, at_risk)`: how many writes a node has made, and how many of them a power failure
-    /// would lose now.
-    pub fn write_counts(&self, node: NodeId) -> (u64, u64) {
+    /// Counts a node's disk writes.
+    pub fn write_counts(&self, node: NodeId) -> WriteCounts {
         let disk = &self.machines[node.index()].disk;
-        (disk.written, if self.is_written_back(node) { 0 } else { disk.written - disk.settled })
+        WriteCounts { total: disk.written, at_risk: if self.is_written_back(node) { 0 } else { disk.written - disk.settled } }
     }
 
     /// Returns the time at which a node's next sync completes, or `None` if there is none or its disk is
@@ -161,4 +160,12 @@ impl Core {
             self.release(slot);
         }
     }
+}
+
+/// A node's disk writes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WriteCounts {
+    pub total: u64,
+    /// Those that a power failure would lose now.
+    pub at_risk: u64,
 }

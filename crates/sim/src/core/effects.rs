@@ -86,11 +86,11 @@ impl NodeEffects {
             | FaultKind::Flap(_)
             | FaultKind::Loss(_)
             | FaultKind::Duplicate(_)
-            | FaultKind::Reorder(..)
+            | FaultKind::Reorder { .. }
             | FaultKind::Latency(_)
             | FaultKind::Bandwidth(_)
             | FaultKind::TrafficSpike(_)
-            | FaultKind::HotKey(..)
+            | FaultKind::HotKey { .. }
             | FaultKind::DropMessage
             | FaultKind::DelayMessage(_)
             | FaultKind::DuplicateMessage(_) => {}
@@ -194,14 +194,14 @@ impl Core {
             let kind = match &fault.kind {
                 FaultKind::Loss(probability) => EffectKind::Loss(*probability),
                 FaultKind::Duplicate(probability) => EffectKind::Duplicate(*probability),
-                &FaultKind::Reorder(probability, delay) => EffectKind::Reorder { probability, delay },
+                &FaultKind::Reorder { probability, delay } => EffectKind::Reorder { probability, delay },
                 FaultKind::Latency(extra) => EffectKind::Latency(*extra),
                 FaultKind::Bandwidth(limit) => EffectKind::Bandwidth(*limit),
                 FaultKind::TrafficSpike(factor) => {
                     traffic.extra_permille += ((factor - 1.0).max(0.0) * 1000.0) as u32;
                     continue;
                 }
-                FaultKind::HotKey(key, fraction) => {
+                FaultKind::HotKey { key, fraction } => {
                     traffic.hot_key = *key;
                     traffic.hot_permille = (fraction * 1000.0) as u32;
                     continue;

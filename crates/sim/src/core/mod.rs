@@ -42,9 +42,11 @@ use crate::view::Text;
 use node_state::{Endpoint, Machine};
 use stream::Stream;
 
+pub use twins::{TwinPair};
+pub use disk::{WriteCounts};
 pub use effects::LinkEffect;
 pub(crate) use event::{Event, EventKind};
-pub use node_state::NodeMeta;
+pub use node_state::{KeepaliveTimeout, NodeMeta};
 use node_state::NodeState;
 pub use send::InFlight;
 pub use slowed_work::SlowedWork;
@@ -260,12 +262,12 @@ impl Core {
         // `intended` is on the node's clock. Convert it to true time by way of how late the operation is.
         let lateness = self.elapsed(node).saturating_sub(intended);
         self.tally.begin(self.now, node, operation.number);
-        self.observe(node, ObservationKind::Invoke(operation, self.now.saturating_sub(lateness)));
+        self.observe(node, ObservationKind::Invoke { operation, due: self.now.saturating_sub(lateness) });
     }
 
     pub(crate) fn complete(&mut self, node: NodeId, number: u64, outcome: Outcome, attempts: u32) {
         self.tally.end(self.now, node, number, outcome);
-        self.observe(node, ObservationKind::Complete(number, outcome, attempts));
+        self.observe(node, ObservationKind::Complete { number, outcome, attempts });
     }
 
     /// Ends all open operations of a crashed client with an unknown outcome.
@@ -281,7 +283,7 @@ impl Core {
             Some(label) => text.with(Text::LABEL, label.to_owned()),
             None => text,
         };
-        self.observe(node, ObservationKind::Note(text, importance == Importance::Notable));
+        self.observe(node, ObservationKind::Note { text, is_notable: importance == Importance::Notable });
     }
 
     /// Estimates the bytes that a clone occupies.

@@ -38,12 +38,11 @@ pub struct NodeMeta {
     pub write_time: Distribution,
     /// The time that one disk sync takes.
     pub sync_time: Distribution,
-    /// Keepalive timeouts, as `(peer_role, timeout)`: the node closes a connection that has been silent for
-    /// that long.
+    /// The times after which the node closes silent connections.
     ///
     /// If both ends have a timeout, the shorter one applies. Leave this empty for a system without
     /// keepalives, so that only the [network's timeouts](crate::network) apply.
-    pub keepalive_timeouts: Vec<(u8, Nanos)>,
+    pub keepalive_timeouts: Vec<KeepaliveTimeout>,
 }
 
 impl NodeMeta {
@@ -65,8 +64,15 @@ impl NodeMeta {
 
     /// Returns this node's keepalive timeout for connections to peers with the given role.
     pub(crate) fn keepalive_timeout(&self, peer_role: u8) -> Option<Nanos> {
-        self.keepalive_timeouts.iter().find(|(role, _)| *role == peer_role).map(|(_, timeout)| *timeout)
+        self.keepalive_timeouts.iter().find(|KeepaliveTimeout { peer_role: role, .. }| *role == peer_role).map(|KeepaliveTimeout { timeout, .. }| *timeout)
     }
+}
+
+/// How long a node's connections to the nodes of one role may be silent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct KeepaliveTimeout {
+    pub peer_role: u8,
+    pub timeout: Nanos,
 }
 
 /// The frequently accessed runtime state of a node. It fills exactly one cache line.

@@ -345,7 +345,7 @@ impl Core {
         self.trace.push(Record::new(self.events, self.now, Kind::Lost, event));
         self.observe_if_listening(
             NodeId(event.peer),
-            ObservationKind::Lost(NodeId(event.node), event.message_kind),
+            ObservationKind::Lost { receiver: NodeId(event.node), message_kind: event.message_kind },
         );
     }
 
@@ -355,7 +355,7 @@ impl Core {
         self.record(Kind::Lost, event);
         self.observe_if_listening(
             NodeId(event.peer),
-            ObservationKind::Lost(NodeId(event.node), event.message_kind),
+            ObservationKind::Lost { receiver: NodeId(event.node), message_kind: event.message_kind },
         );
         self.release(slot);
     }

@@ -4,6 +4,8 @@ use std::sync::Arc;
 
 use super::node_state::{Endpoint, Machine};
 use super::{Core, Event, EventKind, NodeMeta, NodeState};
+use crate::queue::DueEvent;
+use crate::network::DirectedLink;
 use crate::cluster::StartTwin;
 use crate::draw;
 use crate::node::{NodeId, TimerId};
@@ -14,7 +16,7 @@ use crate::time::Nanos;
 #[derive(Clone, Debug)]
 pub(crate) struct Twins {
     /// Each pair, as `(original, twin)`.
-    pairs: Vec<(NodeId, NodeId)>,
+    pairs: Vec<TwinPair>,
     /// `(twin, the original's timer, the twin's copy of it)`. A twin's memory still holds the original's handles.
     inherited_timers: Vec<(NodeId, TimerId, TimerId)>,
     /// A pointer, so that only a page that reserves twins downloads the code.
@@ -22,22 +24,22 @@ pub(crate) struct Twins {
 }
 
 impl Core {
-    /// Returns each [pair of twins](crate::twins) as `(original, twin)`, including twins that have not started.
+    /// Returns each [pair of twins](crate::twins), including twins that have not started.
     #[inline]
-    pub fn twin_pairs(&self) -> &[(NodeId, NodeId)] {
+    pub fn twin_pairs(&self) -> &[TwinPair] {
         self.twins.as_ref().map_or(&[], |twins| &twins.pairs)
     }
 
     /// Returns the id under which other nodes know this one. It differs only for a [twin](crate::twins).
     #[inline]
     pub fn identity(&self, node: NodeId) -> NodeId {
-        self.twin_pairs().iter().find(|(_, twin)| *twin == node).map_or(node, |(original, _)| *original)
+        self.twin_pairs().iter().find(|TwinPair { twin, .. }| *twin == node).map_or(node, |TwinPair { original, .. }| *original)
     }
 
     /// Returns a node's [twin](crate::twins), once that has started.
     #[inline]
     pub fn twin_of(&self, node: NodeId) -> Option<NodeId> {
-        let (_, twin) = self.twin_pairs().iter().find(|(original, _)| *original == node)?;
+        let TwinPair { twin, .. } = self.twin_pairs().iter().find(|TwinPair { original, .. }| *original == node)?;
         (!self.nodes[twin.index()].absent).then_some(*twin)
     }
 
@@ -48,7 +50,7 @@ impl Core {
     }
 
     pub(crate) fn can_get_twin(&self, node: NodeId) -> bool {
-        let is_paired = self.twin_pairs().iter().any(|(original, twin)| node == *original || node == *twin);
+        let is_paired = self.twin_pairs().iter().any(|TwinPair { original, twin }| node == *original || node == *twin);
         self.events == 0 && node.index() < self.nodes.len() && !is_paired
     }
 
@@ -67,11 +69,11 @@ impl Core {
 
         let links = &mut Arc::make_mut(&mut self.network).by_link;
         let replace = |node: u32| if node == original.0 { twin.0 } else { node };
-        for ((from, to), profile) in links.clone() {
-            links.get_or_insert_with((replace(from), replace(to)), || profile);
+        for (DirectedLink { from, to }, profile) in links.clone() {
+            links.get_or_insert_with(DirectedLink { from: replace(from), to: replace(to) }, || profile);
         }
         let no_twins = || Arc::new(Twins { pairs: Vec::new(), inherited_timers: Vec::new(), start });
-        Arc::make_mut(self.twins.get_or_insert_with(no_twins)).pairs.push((original, twin));
+        Arc::make_mut(self.twins.get_or_insert_with(no_twins)).pairs.push(TwinPair { original, twin });
         twin
     }
 
@@ -89,7 +91,7 @@ impl Core {
     /// Gives a twin a copy of each pending timer and sync of its original. Returns the timers' slots, as `(from, to)`.
     pub(crate) fn inherit_events(&mut self, original: NodeId, twin: NodeId) -> Vec<(u32, u32)> {
         let mut timer_slots = Vec::new();
-        for (at, slot) in self.pending_local_events(original) {
+        for DueEvent { time: at, slot } in self.pending_local_events(original) {
             let (event, copy) = (self.slots[slot as usize], self.allocate());
             self.enqueue(copy, at, Event { node: twin.0, cause: self.events, ..event });
             if let (EventKind::Timer, Some(twins)) = (event.kind, &mut self.twins) {
@@ -102,13 +104,13 @@ impl Core {
     }
 
     /// Returns the due time and the slot of each timer and sync that a node's process is waiting for.
-    fn pending_local_events(&self, node: NodeId) -> Vec<(Nanos, u32)> {
+    fn pending_local_events(&self, node: NodeId) -> Vec<DueEvent> {
         let machine = &self.machines[node.index()];
-        let overdue = machine.parked.iter().chain(&machine.disk.stalled_syncs).map(|slot| (self.now, *slot));
+        let overdue = machine.parked.iter().chain(&machine.disk.stalled_syncs).map(|slot| DueEvent { time: self.now, slot: *slot });
         // Only the queue knows when a timer is due.
         let mut queue = self.queue.clone();
-        let is_local = |(_, slot): &(Nanos, u32)| {
-            let event = &self.slots[*slot as usize];
+        let is_local = |due: &DueEvent| {
+            let event = &self.slots[due.slot as usize];
             matches!(event.kind, EventKind::Timer | EventKind::Synced)
                 && (event.node, event.incarnation) == (node.0, self.nodes[node.index()].incarnation)
         };
@@ -122,4 +124,11 @@ impl Core {
         let mut inherited = twins.inherited_timers.iter();
         inherited.find(|(twin, handle, _)| (*twin, *handle) == (node, timer)).map_or(timer, |(.., own)| *own)
     }
+}
+
+/// A server and its second copy.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TwinPair {
+    pub original: NodeId,
+    pub twin: NodeId,
 }

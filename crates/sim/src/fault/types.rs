@@ -77,7 +77,7 @@ fault_types! {
     /// A process freezes and keeps its memory.
     Pause("pause", Node, Lasting, []),
     /// A node's work takes longer.
-    Slow("slow", Node, Lasting, [param("factor", "×", Kind::Real(8.0, 0.01, 10_000.0))]),
+    Slow("slow", Node, Lasting, [param("factor", "×", Kind::Real { default: 8.0, min: 0.01, max: 10_000.0 })]),
     /// A disk loses all its data.
     DiskLost("disk_lost", Node, Instant, []),
     /// A disk stops completing syncs.
@@ -88,16 +88,16 @@ fault_types! {
     UnsyncedLost("unsynced_lost", Node, Instant, []),
     /// A clock is off by a fixed amount.
     ClockOffset("clock_offset", Node, Lasting, [
-        param("offset", "", Kind::Duration(SECOND, 0, 86_400 * SECOND)),
+        param("offset", "", Kind::Duration { default: SECOND, min: 0, max: 86_400 * SECOND }),
         param("behind", "", Kind::Bool(false)),
     ]),
     /// A clock runs too fast or too slowly.
     ClockDrift("clock_drift", Node, Lasting, [
-        param("ppm", "ppm", Kind::Real(200.0, -500_000.0, 500_000.0)),
+        param("ppm", "ppm", Kind::Real { default: 200.0, min: -500_000.0, max: 500_000.0 }),
     ]),
     /// A clock jumps forward or backward.
     ClockJump("clock_jump", Node, Instant, [
-        param("by", "", Kind::Duration(SECOND, 0, 86_400 * SECOND)),
+        param("by", "", Kind::Duration { default: SECOND, min: 0, max: 86_400 * SECOND }),
         param("back", "", Kind::Bool(false)),
     ]),
     /// The network splits into groups that cannot reach each other.
@@ -108,41 +108,41 @@ fault_types! {
     Cut("cut", Link, Lasting, []),
     /// A link goes down and up periodically.
     Flap("flap", Link, Lasting, [
-        param("period", "", Kind::Duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND)),
+        param("period", "", Kind::Duration { default: 500 * MILLISECOND, min: MILLISECOND, max: 3600 * SECOND }),
     ]),
     /// A link drops some messages.
-    Loss("loss", Link, Lasting, [param("p", "", Kind::Real(0.2, 0.0, 1.0))]),
+    Loss("loss", Link, Lasting, [param("p", "", Kind::Real { default: 0.2, min: 0.0, max: 1.0 })]),
     /// A link delivers some messages twice.
-    Duplicate("duplicate", Link, Lasting, [param("p", "", Kind::Real(0.2, 0.0, 1.0))]),
+    Duplicate("duplicate", Link, Lasting, [param("p", "", Kind::Real { default: 0.2, min: 0.0, max: 1.0 })]),
     /// A link delivers some messages out of order.
     Reorder("reorder", Link, Lasting, [
-        param("p", "", Kind::Real(0.2, 0.0, 1.0)),
-        param("by", "", Kind::Duration(50 * MILLISECOND, 0, 60 * SECOND)),
+        param("p", "", Kind::Real { default: 0.2, min: 0.0, max: 1.0 }),
+        param("by", "", Kind::Duration { default: 50 * MILLISECOND, min: 0, max: 60 * SECOND }),
     ]),
     /// A link has additional latency.
     Latency("latency", Link, Lasting, [
-        param("add", "", Kind::Duration(100 * MILLISECOND, 0, 3600 * SECOND)),
+        param("add", "", Kind::Duration { default: 100 * MILLISECOND, min: 0, max: 3600 * SECOND }),
     ]),
     /// A link has limited bandwidth.
     Bandwidth("bandwidth", Link, Lasting, [
-        param("bytes_per_s", "B/s", Kind::Int(10_000, 1, 1_000_000_000_000)),
+        param("bytes_per_s", "B/s", Kind::Int { default: 10_000, min: 1, max: 1_000_000_000_000 }),
     ]),
     /// Clients send more requests than usual.
-    TrafficSpike("traffic_spike", Traffic, Lasting, [param("factor", "×", Kind::Real(3.0, 1.0, 1000.0))]),
+    TrafficSpike("traffic_spike", Traffic, Lasting, [param("factor", "×", Kind::Real { default: 3.0, min: 1.0, max: 1000.0 })]),
     /// One key receives a large share of the requests.
     HotKey("hot_key", Traffic, Lasting, [
-        param("key", "", Kind::Int(0, 0, 1_000_000)),
-        param("share", "", Kind::Real(0.4, 0.0, 1.0)),
+        param("key", "", Kind::Int { default: 0, min: 0, max: 1_000_000 }),
+        param("share", "", Kind::Real { default: 0.4, min: 0.0, max: 1.0 }),
     ]),
     /// One particular message is dropped.
     DropMessage("drop_message", Message, Instant, []),
     /// One particular message is delayed.
     DelayMessage("delay_message", Message, Instant, [
-        param("by", "", Kind::Duration(500 * MILLISECOND, 0, 3600 * SECOND)),
+        param("by", "", Kind::Duration { default: 500 * MILLISECOND, min: 0, max: 3600 * SECOND }),
     ]),
     /// One particular message is delivered twice.
     DuplicateMessage("duplicate_message", Message, Instant, [
-        param("after", "", Kind::Duration(100 * MILLISECOND, 0, 3600 * SECOND)),
+        param("after", "", Kind::Duration { default: 100 * MILLISECOND, min: 0, max: 3600 * SECOND }),
     ]),
     /// A server runs as two copies with one identity, for the rest of the run. See [`crate::twins`].
     Byzantine("byzantine", Node, Instant, []),
@@ -184,11 +184,11 @@ impl FaultType {
             Self::Flap => FaultKind::Flap(settings.duration("period")),
             Self::Loss => FaultKind::Loss(settings.real("p")),
             Self::Duplicate => FaultKind::Duplicate(settings.real("p")),
-            Self::Reorder => FaultKind::Reorder(settings.real("p"), settings.duration("by")),
+            Self::Reorder => FaultKind::Reorder { probability: settings.real("p"), delay: settings.duration("by") },
             Self::Latency => FaultKind::Latency(settings.duration("add")),
             Self::Bandwidth => FaultKind::Bandwidth(settings.int("bytes_per_s").max(1) as u64),
             Self::TrafficSpike => FaultKind::TrafficSpike(settings.real("factor")),
-            Self::HotKey => FaultKind::HotKey(settings.int("key").max(0) as u64, settings.real("share")),
+            Self::HotKey => FaultKind::HotKey { key: settings.int("key").max(0) as u64, fraction: settings.real("share") },
             Self::DropMessage => FaultKind::DropMessage,
             Self::DelayMessage => FaultKind::DelayMessage(settings.duration("by")),
             Self::DuplicateMessage => FaultKind::DuplicateMessage(settings.duration("after")),

@@ -267,11 +267,10 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
         core.nodes[peer.index()].up && !core.is_cut(self.me, peer) && !core.is_cut(peer, self.me)
     }
 
-    /// Returns the `(in_service, waiting)` job counts: those of the node's workers, or those last passed to
-    /// [`Context::report_load`].
-    pub fn load(&self) -> (u32, u32) {
+    /// Returns the jobs of the node's workers, or those last passed to [`Context::report_load`].
+    pub fn load(&self) -> JobCounts {
         let node = &self.core.nodes[self.me.index()];
-        (node.busy, node.queued)
+        JobCounts { in_service: node.busy, waiting: node.queued }
     }
 
     /// Returns the combined effect of the active traffic faults.
@@ -323,7 +322,7 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
 
     /// Returns the true time, by which a scene can order what different nodes remember. The protocol must never use it.
     pub fn time_for_scene(&self) -> crate::scene::DisplayOnly<Nanos> {
-        crate::scene::DisplayOnly(self.core.now)
+        crate::scene::DisplayOnly::new(self.core.now)
     }
 
     /// Adds one to a [total](crate::scene::SceneContext::total) that the system's scene shows. Unlike a count in the
@@ -369,6 +368,13 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
         };
         run(&mut context)
     }
+}
+
+/// The number of jobs that a node has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct JobCounts {
+    pub in_service: u32,
+    pub waiting: u32,
 }
 
 /// The combined effect of the active traffic faults. Clients read it to adjust their workload.

@@ -1,5 +1,6 @@
 //! The kinds of board. Each answers one question about a system's data.
 
+use crate::view::Hue;
 use super::overlay::Routing;
 use super::transactions::Transactions;
 use super::{Chain, Dataflow, Inventory, Note, Panel, Queue, Shared, SpaceTime, Table, Tracks};
@@ -105,25 +106,33 @@ impl Board {
         }
     }
 
-    /// Returns the board's title and the remark that follows it.
-    pub fn heading(&self) -> (&str, &str) {
+    /// Returns the words above the board.
+    pub fn heading(&self) -> BoardHeading<'_> {
         match self {
             Self::Logs(tracks) | Self::KeySpace(tracks) | Self::Ring(tracks) | Self::Clocks(tracks) => {
-                (&tracks.title, &tracks.subtitle)
+                BoardHeading { title: &tracks.title, subtitle: &tracks.subtitle }
             }
             Self::Placement(table) | Self::Versions(table) | Self::Views(table) => {
-                (&table.title, &table.subtitle)
+                BoardHeading { title: &table.title, subtitle: &table.subtitle }
             }
-            Self::Inventory(lists) => lists.first().map_or(("", ""), |list| (&list.title, &list.subtitle)),
-            Self::Routing(routing) => (&routing.title, &routing.subtitle),
-            Self::Transactions(board) => (&board.transcript.title, ""),
-            Self::Chain(chain) => (&chain.title, &chain.subtitle),
-            Self::SpaceTime(diagram) => (&diagram.title, &diagram.subtitle),
-            Self::Panels(panels) => panels.first().map_or(("", ""), |panel| (&panel.title, &panel.subtitle)),
-            Self::Queue(queue) => (&queue.title, &queue.subtitle),
-            Self::Dataflow(dataflow) => (&dataflow.title, &dataflow.subtitle),
+            Self::Inventory(lists) => lists.first().map_or(BoardHeading::default(), |list| BoardHeading { title: &list.title, subtitle: &list.subtitle }),
+            Self::Routing(routing) => BoardHeading { title: &routing.title, subtitle: &routing.subtitle },
+            Self::Transactions(board) => BoardHeading { title: &board.transcript.title, subtitle: "" },
+            Self::Chain(chain) => BoardHeading { title: &chain.title, subtitle: &chain.subtitle },
+            Self::SpaceTime(diagram) => BoardHeading { title: &diagram.title, subtitle: &diagram.subtitle },
+            Self::Panels(panels) => panels.first().map_or(BoardHeading::default(), |panel| BoardHeading { title: &panel.title, subtitle: &panel.subtitle }),
+            Self::Queue(queue) => BoardHeading { title: &queue.title, subtitle: &queue.subtitle },
+            Self::Dataflow(dataflow) => BoardHeading { title: &dataflow.title, subtitle: &dataflow.subtitle },
         }
     }
+}
+
+/// The words above a [`Board`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub struct BoardHeading<'a> {
+    pub title: &'a str,
+    /// The remark that follows the title.
+    pub subtitle: &'a str,
 }
 
 /// The name of a row, column or tray on a board.
@@ -138,8 +147,8 @@ pub struct Header {
     pub label: String,
     /// A remark after the name, such as "leader". It is dropped if space is short.
     pub note: Note,
-    /// The color of a dot before the name, or 0 for none.
-    pub hue: u32,
+    /// The color of a dot before the name. A [neutral](crate::view::NEUTRAL_HUE) one is not drawn.
+    pub hue: Hue,
 }
 
 impl Header {
@@ -152,5 +161,5 @@ impl Header {
         Self { node: Some(node), ..Self::default() }
     }
 
-    setters!([id: String, label: String, note: Note], [hue: u32]);
+    setters!([id: String, label: String, note: Note], [hue: Hue]);
 }

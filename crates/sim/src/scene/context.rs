@@ -1,8 +1,10 @@
 //! The inputs from which a system builds its scene.
 
 use std::hash::{Hash, Hasher};
+use std::ops::{Deref, DerefMut};
 
 use super::{BoardKind, Counter};
+use crate::history::{StoredValue, Key};
 use crate::NodeId;
 use crate::core::Core;
 use crate::node::{Action, NodeStatus};
@@ -24,8 +26,8 @@ pub struct SceneContext<'a> {
     pub selected: Option<&'a str>,
     /// The number of acknowledged writes that have been lost, if the system has the series `lost_writes`.
     pub lost_writes: u64,
-    /// The key and the value of each of those writes.
-    pub lost_values: &'a [(u64, u64)],
+    /// Those writes.
+    pub lost_values: &'a [(Key, StoredValue)],
     /// In a story, or if a script drives the system, the actions that are still to come, in order.
     pub upcoming_actions: &'a [&'a Action],
 }
@@ -90,11 +92,10 @@ impl<'a> SceneContext<'a> {
         self.core.scene_totals.get(&name).copied().unwrap_or(0)
     }
 
-    /// Creates a counter such as "1 of 3, 2 down" from each replica's node and whether its data is current. A replica
-    /// that is down cannot serve its data, so it does not count as current.
-    pub fn replica_counter(&self, label: String, replicas: impl Iterator<Item = (u32, bool)>) -> Counter {
+    /// Creates a counter such as "1 of 3, 2 down". A replica that is down cannot serve its data, so it does not count as current.
+    pub fn replica_counter(&self, label: String, replicas: impl Iterator<Item = ReplicaState>) -> Counter {
         let (mut current, mut down, mut total) = (0, 0, 0);
-        for (node, is_current) in replicas {
+        for ReplicaState { node, is_current } in replicas {
             current += u64::from(is_current && self.is_up(node));
             down += u64::from(!self.is_up(node));
             total += 1;
@@ -118,11 +119,42 @@ impl<'a> SceneContext<'a> {
     }
 }
 
+/// Whether one replica has the current data.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ReplicaState {
+    pub node: u32,
+    pub is_current: bool,
+}
+
 /// State that a node keeps only for its scene, such as the entries that it last truncated. It is left out of
 /// hashes and comparisons, so the protocol must never read it. Keep it small, because snapshots copy it.
 /// A crash erases it, unless [`Node::keep_display_state`](crate::Node::keep_display_state) copies it.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct DisplayOnly<T>(pub T);
+pub struct DisplayOnly<T>(T);
+
+impl<T> DisplayOnly<T> {
+    pub const fn new(state: T) -> Self {
+        Self(state)
+    }
+
+    pub fn into_inner(self) -> T {
+        self.0
+    }
+}
+
+impl<T> Deref for DisplayOnly<T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        &self.0
+    }
+}
+
+impl<T> DerefMut for DisplayOnly<T> {
+    fn deref_mut(&mut self) -> &mut T {
+        &mut self.0
+    }
+}
 
 impl<T> Hash for DisplayOnly<T> {
     fn hash<H: Hasher>(&self, _state: &mut H) {}

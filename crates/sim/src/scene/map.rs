@@ -1,7 +1,7 @@
 //! The map: which nodes belong together, and what each one is doing.
 
 use super::{Chip, Note, Tone};
-use crate::view::Mark;
+use crate::view::{Hue, Mark};
 
 /// How a group would like its members to be arranged. A small screen may force a grid instead.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub struct Group {
     /// A remark after the title, such as "3 replicas".
     pub note: Note,
     /// The color of the box.
-    pub hue: u32,
+    pub hue: Hue,
     /// The preferred arrangement.
     pub arrangement: Arrangement,
     /// The nodes, which come before the subgroups.
@@ -106,7 +106,7 @@ impl Group {
         nodes
     }
 
-    setters!([note: Note, quorum: Option<Quorum>], [hue: u32]);
+    setters!([note: Note, quorum: Option<Quorum>], [hue: Hue]);
 }
 
 /// A node's kind and state.
@@ -150,7 +150,7 @@ impl NodeLabel {
 
     /// Sets the field `hue`.
     #[must_use]
-    pub fn hue(self, hue: u32) -> Self {
+    pub fn hue(self, hue: Hue) -> Self {
         Self { hue: Some(hue), ..self }
     }
 }
@@ -162,7 +162,7 @@ pub struct Outline {
     pub id: String,
     /// The name of the set.
     pub label: String,
-    pub hue: u32,
+    pub hue: Hue,
     /// Whether the set is good or bad news. A bad one is dashed.
     pub tone: Tone,
     pub nodes: Vec<u32>,
@@ -173,7 +173,7 @@ impl Outline {
         Self { id: id.into(), label, hue: 0, tone: Tone::Normal, nodes }
     }
 
-    setters!([], [hue: u32, tone: Tone]);
+    setters!([], [hue: Hue, tone: Tone]);
 }
 
 /// A replica group that spans several boxes, such as a Paxos group with one replica in each zone.
@@ -183,13 +183,13 @@ pub struct Stripe {
     pub id: String,
     /// The name of the replica group.
     pub label: String,
-    pub hue: u32,
+    pub hue: Hue,
     /// One entry below each member.
     pub cells: Vec<StripeCell>,
 }
 
 impl Stripe {
-    pub fn new(id: impl Into<String>, label: String, hue: u32, cells: Vec<StripeCell>) -> Self {
+    pub fn new(id: impl Into<String>, label: String, hue: Hue, cells: Vec<StripeCell>) -> Self {
         Self { id: id.into(), label, hue, cells }
     }
 }
@@ -240,7 +240,7 @@ pub struct Flow {
     pub kind: FlowKind,
     /// The label, such as "writes, acks=all". It is dropped if space is short.
     pub label: String,
-    pub hue: u32,
+    pub hue: Hue,
     pub tone: Tone,
 }
 
@@ -250,5 +250,5 @@ impl Flow {
         Self { from, to, ..Self::default() }
     }
 
-    setters!([id: String, label: String], [kind: FlowKind, hue: u32, tone: Tone]);
+    setters!([id: String, label: String], [kind: FlowKind, hue: Hue, tone: Tone]);
 }

@@ -67,23 +67,23 @@ mod topology;
 mod tracks;
 pub mod transactions;
 
-pub use board::{Board, BoardKind, Header};
+pub use board::{BoardHeading, Board, BoardKind, Header};
 pub use chain::{Block, Chain, Reorganization};
-pub use context::{DisplayOnly, SceneContext};
+pub use context::{ReplicaState, DisplayOnly, SceneContext};
 pub use format::{DECIMAL_MARK, GROUP_MARK, count, decimal, duration, time};
-pub use graph::{Curve, Graph};
+pub use graph::{CurveKind, CurvePoint, GraphLevel, Curve, Graph};
 pub use inventory::{Inventory, InventoryRow};
 pub use machine::{Machine, Process};
 pub use map::{Arrangement, Flow, FlowKind, Group, NodeLabel, Outline, Quorum, Stripe, StripeCell};
-pub use panels::{Bar, EventTime, Panel, TimeWindow};
-pub use pipeline::{Dataflow, Edge, Phase, Queue, Tray};
+pub use panels::{BarSegment, Bar, EventTime, Panel, TimeWindow};
+pub use pipeline::{TaskIndex, TrayContents, Dataflow, Edge, Phase, Queue, Tray};
 use shared::Shared;
 pub use space_time::SpaceTime;
 pub use stream::{Channel, ChannelItem, Operator, StreamGraph, StreamTask};
 pub use style::{Chip, Fill, Note, Tone};
-pub use table::{Arrow, Column, Row, Section, SectionForm, Table, Trend};
+pub use table::{CellIndex, ReplicaCount, TrendFault, TrendSample, Arrow, Column, Row, Section, SectionForm, Table, Trend};
 pub use topology::{Annotation, Topology, TopologyShape};
-pub use tracks::{Bracket, Folding, Marker, Span, SpanForm, Track, Tracks, Transfer};
+pub use tracks::{AxisTick, TransferRows, Bracket, Folding, Marker, Span, SpanForm, Track, Tracks, Transfer};
 
 /// Everything that a system declares about its picture at one instant.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -109,9 +109,9 @@ pub struct Scene {
     pub flows: Vec<Flow>,
     /// The nodes whose recent messages get no line, because they have nothing to do with the key that the scene follows.
     pub quiet_nodes: Vec<u32>,
-    /// The clients that only ever use one of several servers, each with that server. A user who cuts the server off from
-    /// the others usually means to keep the two together.
-    pub pinned_clients: Vec<(u32, u32)>,
+    /// The clients that only ever use one of several servers. A user who cuts the server off from the others usually means
+    /// to keep the two together.
+    pub pinned_clients: Vec<ClientServer>,
     /// The keys that the user can choose to follow, in a row above the board. The one that is followed is solid.
     pub key_choices: Vec<Chip>,
     /// The picture of the system's data.
@@ -131,6 +131,13 @@ impl Scene {
     pub fn label_of(&self, node: u32) -> Option<&NodeLabel> {
         self.labels.iter().find(|label| label.node == node)
     }
+}
+
+/// A client, and the server that it uses.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ClientServer {
+    pub client: u32,
+    pub server: u32,
 }
 
 /// How the map and the board of a [`Scene`] share the stage.

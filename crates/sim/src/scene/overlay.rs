@@ -1,5 +1,6 @@
 //! An overlay network on a ring of identifiers: its map, and a board with its routing state.
 
+use crate::view::Hue;
 use super::{Chip, Row, Span, Tone};
 
 /// Places the servers of a [`Topology`](super::Topology) by their identifiers, and shows what they know of each other.
@@ -46,7 +47,7 @@ pub struct Link {
     pub to: u32,
     /// A hop's number.
     pub label: String,
-    pub hue: u32,
+    pub hue: Hue,
     pub tone: Tone,
 }
 
@@ -56,7 +57,7 @@ impl Link {
         Self { kind, from, to, ..Self::default() }
     }
 
-    setters!([id: String, label: String], [hue: u32, tone: Tone]);
+    setters!([id: String, label: String], [hue: Hue, tone: Tone]);
 }
 
 /// Either one node's routing table with the steps of a lookup, or the neighbors of every node.

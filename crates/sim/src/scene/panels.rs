@@ -34,19 +34,26 @@ impl Panel {
 pub struct Bar {
     /// The row's name.
     pub header: Header,
-    /// The segments from left to right, each with its length. A missing one is drawn as a dotted line.
-    pub segments: Vec<(u64, Chip)>,
+    /// The segments from left to right. A missing one is drawn as a dotted line.
+    pub segments: Vec<BarSegment>,
     /// A remark after the last segment.
     pub note: Note,
 }
 
 impl Bar {
     /// Creates a row without a remark.
-    pub fn new(header: Header, segments: Vec<(u64, Chip)>) -> Self {
+    pub fn new(header: Header, segments: Vec<BarSegment>) -> Self {
         Self { header, segments, note: Note::default() }
     }
 
     setters!([note: Note], []);
+}
+
+/// One stretch of a [`Bar`].
+#[derive(Clone, Debug, PartialEq)]
+pub struct BarSegment {
+    pub length: u64,
+    pub chip: Chip,
 }
 
 /// The windows of an operator, and the watermark that closes them.

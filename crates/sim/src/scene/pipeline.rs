@@ -1,5 +1,6 @@
 //! Boards on which work moves from left to right: queues and dataflows.
 
+use crate::view::Hue;
 use super::{Chip, Fill, Header, Note};
 
 /// One step of a [`Queue`] or a [`Dataflow`], drawn as a column.
@@ -50,8 +51,8 @@ impl Queue {
 pub struct Tray {
     /// The tray's name, which may be empty if it is alone in its phase.
     pub header: Header,
-    /// The contents, as `(count, hue, fill)`.
-    pub contents: Vec<(u64, u32, Fill)>,
+    /// The contents.
+    pub contents: Vec<TrayContents>,
     /// A remark inside the tray, such as "40 waiting" or "empty". Its tone colors the tray's border.
     pub note: Note,
 }
@@ -64,11 +65,19 @@ impl Tray {
     /// Adds `count` squares.
     #[must_use]
     pub fn with(mut self, count: u64, hue: u32, fill: Fill) -> Self {
-        self.contents.push((count, hue, fill));
+        self.contents.push(TrayContents { count, hue, fill });
         self
     }
 
     setters!([note: Note], []);
+}
+
+/// The items of a [`Tray`] that look alike.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TrayContents {
+    pub count: u64,
+    pub hue: Hue,
+    pub fill: Fill,
 }
 
 /// Tasks and their dependencies.
@@ -92,19 +101,27 @@ impl Dataflow {
     setters!([subtitle: String], []);
 }
 
-/// A dependency between two tasks of a [`Dataflow`], each given as `(phase, index)`.
+/// A dependency between two tasks of a [`Dataflow`].
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Edge {
     /// The task that produces the data.
-    pub from: (usize, usize),
+    pub from: TaskIndex,
     /// The task that needs it.
-    pub to: (usize, usize),
+    pub to: TaskIndex,
     /// Whether the data has arrived. Otherwise the line is dotted.
     pub delivered: bool,
 }
 
 impl Edge {
-    pub fn new(from: (usize, usize), to: (usize, usize), delivered: bool) -> Self {
+    pub fn new(from: TaskIndex, to: TaskIndex, delivered: bool) -> Self {
         Self { from, to, delivered }
     }
+}
+
+/// The place of a task in a [`Dataflow`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub struct TaskIndex {
+    pub phase: usize,
+    /// The index among the phase's tasks.
+    pub index: usize,
 }

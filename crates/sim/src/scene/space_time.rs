@@ -2,6 +2,7 @@
 //!
 //! A *position* is a number on the horizontal axis, in any unit. A *lane* is an index into [`SpaceTime::lanes`].
 
+use crate::view::Hue;
 use super::{Chip, Header, Note, Tone};
 
 /// A space-time diagram.
@@ -57,7 +58,7 @@ pub struct Lane {
     /// A remark after the end of the lane, such as "executes x".
     pub note: Note,
     /// The color of that remark, unless it has a tone.
-    pub hue: u32,
+    pub hue: Hue,
     /// The things that the process holds, after the end of the lane.
     pub chips: Vec<Chip>,
     /// The actions that the header's node offers. They are drawn only where the user can change the run.
@@ -69,7 +70,7 @@ impl Lane {
         Self { header, ..Self::default() }
     }
 
-    setters!([note: Note], [hue: u32, chips: Vec<Chip>, buttons: Vec<Button>]);
+    setters!([note: Note], [hue: Hue, chips: Vec<Chip>, buttons: Vec<Button>]);
 }
 
 /// A button that makes the node of a [`Lane`] perform one of the system's actions.
@@ -128,7 +129,7 @@ pub struct Event {
     pub detail: String,
     /// A text for screen readers, in place of the label and the detail.
     pub description: String,
-    pub hue: u32,
+    pub hue: Hue,
     pub tone: Tone,
     /// Whether the user can select it. See [`SceneContext::selected`](super::SceneContext::selected).
     pub is_selectable: bool,
@@ -137,6 +138,10 @@ pub struct Event {
 }
 
 impl Event {
+    pub fn point(&self) -> LanePoint {
+        LanePoint { lane: self.lane, position: self.at }
+    }
+
     /// Creates a neutral dot without a label.
     pub fn new(lane: usize, at: u64) -> Self {
         Self { lane, at, ..Self::default() }
@@ -144,7 +149,7 @@ impl Event {
 
     setters!(
         [id: String, label: String, detail: String, description: String],
-        [symbol: Symbol, hue: u32, tone: Tone, is_selectable: bool, is_selected: bool]
+        [symbol: Symbol, hue: Hue, tone: Tone, is_selectable: bool, is_selected: bool]
     );
 }
 
@@ -173,18 +178,18 @@ pub enum Delivery {
     Lost,
 }
 
-/// A message between two points, each given as `(lane, position)`. Within one lane, it is drawn as an arc.
+/// A message between two points. Within one lane, it is drawn as an arc.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Arrow {
     /// The id for spotlights.
     pub id: String,
     /// Where it was sent.
-    pub from: (usize, u64),
+    pub from: LanePoint,
     /// The point at which it arrived, or would have arrived.
-    pub to: (usize, u64),
+    pub to: LanePoint,
     /// The label. It is dropped if space is short.
     pub label: String,
-    pub hue: u32,
+    pub hue: Hue,
     pub tone: Tone,
     pub line: Line,
     /// Whether it has arrived.
@@ -193,11 +198,18 @@ pub struct Arrow {
 
 impl Arrow {
     /// Creates a neutral arrow for a message that has arrived.
-    pub fn new(from: (usize, u64), to: (usize, u64)) -> Self {
+    pub fn new(from: LanePoint, to: LanePoint) -> Self {
         Self { from, to, ..Self::default() }
     }
 
-    setters!([id: String, label: String], [hue: u32, tone: Tone, line: Line, delivery: Delivery]);
+    setters!([id: String, label: String], [hue: Hue, tone: Tone, line: Line, delivery: Delivery]);
+}
+
+/// A point on one of the diagram's lanes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub struct LanePoint {
+    pub lane: usize,
+    pub position: u64,
 }
 
 /// A hatched bar on a lane, such as the time that a message spends in a buffer.
@@ -211,7 +223,7 @@ pub struct Wait {
     /// The position of its end.
     pub to: u64,
     pub label: String,
-    pub hue: u32,
+    pub hue: Hue,
     pub tone: Tone,
 }
 
@@ -221,7 +233,7 @@ impl Wait {
         Self { lane, from, to, ..Self::default() }
     }
 
-    setters!([id: String, label: String], [hue: u32, tone: Tone]);
+    setters!([id: String, label: String], [hue: Hue, tone: Tone]);
 }
 
 /// A shaded area across all lanes.
@@ -231,20 +243,34 @@ pub struct Region {
     pub id: String,
     /// The name, at the top.
     pub label: String,
-    /// The first and the last position on each lane. 0 and `u64::MAX` reach the edges of the diagram.
-    pub spans: Vec<(u64, u64)>,
-    pub hue: u32,
+    /// The stretch that it covers on each lane.
+    pub spans: Vec<LaneSpan>,
+    pub hue: Hue,
     /// Whether its right edge is drawn as a curved line.
     pub is_cut: bool,
 }
 
 impl Region {
     /// Creates a neutral region.
-    pub fn new(label: String, spans: Vec<(u64, u64)>) -> Self {
+    pub fn new(label: String, spans: Vec<LaneSpan>) -> Self {
         Self { label, spans, ..Self::default() }
     }
 
-    setters!([id: String], [hue: u32, is_cut: bool]);
+    setters!([id: String], [hue: Hue, is_cut: bool]);
+}
+
+impl LaneSpan {
+    /// The position that stands for the left edge of the diagram.
+    pub const LEFT_EDGE: u64 = 0;
+    /// The position that stands for the right edge.
+    pub const RIGHT_EDGE: u64 = u64::MAX;
+}
+
+/// The positions that a [`Region`] covers on one lane.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub struct LaneSpan {
+    pub first: u64,
+    pub last: u64,
 }
 
 /// A named column. Every other one is shaded.
@@ -312,19 +338,19 @@ impl SideTable {
     setters!([id: String, total: Option<Chip>, note: Note], []);
 }
 
-/// A style that the legend explains. The numbers are hues.
+/// A style that the legend explains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sample {
     /// An [`Event`].
-    Event(Symbol, u32, Tone),
+    Event(Symbol, Hue, Tone),
     /// An [`Arrow`].
-    Arrow(Line, u32, Tone),
+    Arrow(Line, Hue, Tone),
     /// An [`Arrow`] whose message was lost.
     Lost,
     /// A [`Wait`].
-    Wait(u32, Tone),
+    Wait(Hue, Tone),
     /// The edge of a [`Region`] that is a cut.
-    Cut(u32),
+    Cut(Hue),
     /// An [`Outline`].
     Outline(Tone),
 }

@@ -1,5 +1,7 @@
 //! The styles that the map and all boards share.
 
+use crate::view::Hue;
+
 /// Whether something is good or bad news. It selects a color and an icon, and overrides any hue.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tone {
@@ -67,7 +69,7 @@ pub struct Chip {
     pub label: String,
     /// A smaller text, such as a version vector or an author. It is dropped if space is short.
     pub detail: String,
-    pub hue: u32,
+    pub hue: Hue,
     pub fill: Fill,
     pub tone: Tone,
 }
@@ -78,5 +80,5 @@ impl Chip {
         Self { label: label.into(), ..Self::default() }
     }
 
-    setters!([id: String, detail: String], [hue: u32, fill: Fill, tone: Tone]);
+    setters!([id: String, detail: String], [hue: Hue, fill: Fill, tone: Tone]);
 }

@@ -1,7 +1,8 @@
 //! Boards that are tables of chips: placement, versions and views.
 
 use super::{Chip, Header, Note};
-use crate::time::Nanos;
+use crate::view::Hue;
+use crate::time::{TimeRange, Nanos};
 
 /// A table whose cells hold chips.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -65,8 +66,8 @@ pub struct Row {
     pub cells: Vec<Vec<Chip>>,
     /// A remark at the end of the row, such as "n1 thinks n4 is dead".
     pub note: Note,
-    /// A count of replicas at the end of the row, as `(live, wanted)`. It replaces the remark.
-    pub replicas: Option<(u32, u32)>,
+    /// A count of replicas at the end of the row. It replaces the remark.
+    pub replicas: Option<ReplicaCount>,
 }
 
 impl Row {
@@ -74,28 +75,42 @@ impl Row {
         Self { header, cells, ..Self::default() }
     }
 
-    setters!([note: Note, replicas: Option<(u32, u32)>], []);
+    setters!([note: Note, replicas: Option<ReplicaCount>], []);
 }
 
-/// An arrow between two cells of a [`Table`], each given as `(row, column)`.
+/// How many replicas of an item exist, and how many should.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ReplicaCount {
+    pub live: u32,
+    pub wanted: u32,
+}
+
+/// An arrow between two cells of a [`Table`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Arrow {
     /// The source cell.
-    pub from: (usize, usize),
+    pub from: CellIndex,
     /// The target cell.
-    pub to: (usize, usize),
-    pub hue: u32,
+    pub to: CellIndex,
+    pub hue: Hue,
     /// The label. It is dropped if space is short.
     pub label: String,
 }
 
 impl Arrow {
     /// Creates an arrow without a label.
-    pub fn new(from: (usize, usize), to: (usize, usize)) -> Self {
+    pub fn new(from: CellIndex, to: CellIndex) -> Self {
         Self { from, to, ..Self::default() }
     }
 
-    setters!([label: String], [hue: u32]);
+    setters!([label: String], [hue: Hue]);
+}
+
+/// The place of a cell in a [`Table`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub struct CellIndex {
+    pub row: usize,
+    pub column: usize,
 }
 
 /// A strip above or below the rows of a [`Table`].
@@ -144,17 +159,33 @@ pub struct Trend {
     pub series: &'static str,
     /// The value at the top of the chart.
     pub max: f64,
-    /// The times at the left and the right edge.
-    pub period: (Nanos, Nanos),
-    /// The series' values so far, each with its time.
-    pub samples: Vec<(Nanos, f64)>,
-    /// The faults so far, each with its start, its end and its translated name.
-    pub faults: Vec<(Nanos, Nanos, String)>,
+    /// The times from the left edge to the right one.
+    pub period: TimeRange,
+    /// The series' values so far.
+    pub samples: Vec<TrendSample>,
+    /// The faults so far.
+    pub faults: Vec<TrendFault>,
 }
 
 impl Trend {
     /// Creates an empty chart.
     pub fn new(header: Header, series: &'static str, max: f64) -> Self {
-        Self { header, series, max, period: (0, 0), samples: Vec::new(), faults: Vec::new() }
+        Self { header, series, max, period: TimeRange { start: 0, end: 0 }, samples: Vec::new(), faults: Vec::new() }
     }
+}
+
+/// One value of a [`Trend`].
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct TrendSample {
+    pub time: Nanos,
+    pub value: f64,
+}
+
+/// A fault that a [`Trend`] marks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TrendFault {
+    pub start: Nanos,
+    pub end: Nanos,
+    /// The translated name.
+    pub name: String,
 }

@@ -1,5 +1,6 @@
 //! A map in which the servers are the vertices of a graph, such as a broadcast tree.
 
+use crate::scene::ClientServer;
 use super::overlay::RingOverlay;
 use super::{Chip, Shared, Tone};
 
@@ -30,10 +31,10 @@ pub struct Topology {
     pub ring: Option<Shared<RingOverlay>>,
     /// The servers, in the order in which they are placed.
     pub servers: Vec<u32>,
-    /// The pairs of neighbors.
-    pub edges: Vec<(u32, u32)>,
-    /// `(client, server)` for each client.
-    pub clients: Vec<(u32, u32)>,
+    /// The pairs of neighbors, in either order.
+    pub edges: Vec<[u32; 2]>,
+    /// The clients.
+    pub clients: Vec<ClientServer>,
     /// Nodes that every server can call, such as a key-value store.
     pub services: Vec<u32>,
     /// The meaning of the servers' colors.

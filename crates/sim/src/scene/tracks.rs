@@ -1,5 +1,6 @@
 //! Boards whose rows share one horizontal axis: logs, key spaces and clocks.
 
+use crate::view::Hue;
 use super::{Fill, Graph, Header, Note, Tone};
 
 /// Rows of spans along a shared axis.
@@ -19,7 +20,7 @@ pub struct Tracks {
     /// The end of the visible part, exclusive.
     pub to: u64,
     /// Labels along the axis. If there are none, logs and clocks get round numbers.
-    pub ticks: Vec<(u64, String)>,
+    pub ticks: Vec<AxisTick>,
     /// Line charts above the rows, from top to bottom. They share the rows' axis.
     pub graphs: Vec<Graph>,
     pub rows: Vec<Track>,
@@ -34,6 +35,13 @@ pub struct Tracks {
     pub transfers: Vec<Transfer>,
     /// If it is set, the rows are copies of one log, and the axis is not to scale.
     pub folding: Option<Folding>,
+}
+
+/// A label on the axis of [`Tracks`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AxisTick {
+    pub position: u64,
+    pub label: String,
 }
 
 /// Shows a replicated log entry by entry only where that matters: at its end, in the spotlight, and where the rows
@@ -138,7 +146,7 @@ pub struct Span {
     /// In a [folded](Folding) log, the term, epoch or ballot of the entries, such as "term 3". A narrow cell shows only
     /// its last word.
     pub detail: String,
-    pub hue: u32,
+    pub hue: Hue,
     pub fill: Fill,
     pub tone: Tone,
 }
@@ -163,7 +171,7 @@ impl Span {
         Self { form: SpanForm::Point, ..Self::cells(at, at) }
     }
 
-    setters!([id: String, label: String, detail: String], [lane: u32, hue: u32, fill: Fill, tone: Tone]);
+    setters!([id: String, label: String, detail: String], [lane: u32, hue: Hue, fill: Fill, tone: Tone]);
 }
 
 /// A labeled position on the axis, such as the commit index or a key.
@@ -175,7 +183,7 @@ pub struct Marker {
     pub label: String,
     /// Whether a line crosses all rows. Otherwise there is only a pointer above them.
     pub has_line: bool,
-    pub hue: u32,
+    pub hue: Hue,
     pub tone: Tone,
 }
 
@@ -190,7 +198,7 @@ impl Marker {
         Self { at, label, ..Self::default() }
     }
 
-    setters!([id: String], [hue: u32, tone: Tone]);
+    setters!([id: String], [hue: Hue, tone: Tone]);
 }
 
 /// A labeled range of the axis, such as "only on b1".
@@ -216,22 +224,29 @@ impl Bracket {
 /// Arrows from one row to another, along a range of the axis.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Transfer {
-    /// The indices of the source and the target row.
-    pub rows: (usize, usize),
+    /// The rows that it connects.
+    pub rows: TransferRows,
     /// The start position.
     pub from: u64,
     /// The end position, exclusive.
     pub to: u64,
-    pub hue: u32,
+    pub hue: Hue,
     /// A remark beside the arrows, such as "copy interrupted".
     pub note: Note,
 }
 
 impl Transfer {
     /// Creates a transfer without a remark.
-    pub fn new(rows: (usize, usize), from: u64, to: u64) -> Self {
+    pub fn new(rows: TransferRows, from: u64, to: u64) -> Self {
         Self { rows, from, to, ..Self::default() }
     }
 
-    setters!([note: Note], [hue: u32]);
+    setters!([note: Note], [hue: Hue]);
+}
+
+/// The indices of the rows at the ends of a [`Transfer`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub struct TransferRows {
+    pub source: usize,
+    pub target: usize,
 }

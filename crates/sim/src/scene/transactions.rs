@@ -107,13 +107,20 @@ pub struct VersionRow {
     pub header: Header,
     /// The values that all of its versions have in common, such as a name. May be empty.
     pub description: String,
-    /// The versions, oldest first, each with a tag for those who see it. A tag without a label is not drawn.
-    /// The detail of a tag or of a lock is a short form of its label.
-    pub versions: Vec<(Chip, Chip)>,
+    /// The versions, oldest first.
+    pub versions: Vec<RowVersion>,
     /// The meaning of each version's value, such as "on call". May be empty.
     pub meanings: Vec<String>,
-    /// The locks that are held or requested.
+    /// The locks that are held or requested. A lock's detail is a short form of its label.
     pub locks: Vec<Chip>,
+}
+
+/// One version of a row.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RowVersion {
+    pub value: Chip,
+    /// Those who see the version. It is not drawn without a label, and its detail is a short form of the label.
+    pub tag: Chip,
 }
 
 /// A small directed graph of transactions.
@@ -126,10 +133,18 @@ pub struct DependencyGraph {
     pub subtitle: String,
     /// The transactions, with short labels.
     pub vertices: Vec<Chip>,
-    /// The arrows, as the indices of two vertices and a label. There is at most one in each direction.
-    pub edges: Vec<(usize, usize, String)>,
+    /// The arrows. There is at most one in each direction between two vertices.
+    pub edges: Vec<DependencyEdge>,
     /// Whether the arrows are good or bad news.
     pub tone: Tone,
     /// The conclusion from the graph.
     pub conclusion: Note,
+}
+
+/// An arrow of a [`DependencyGraph`], between the vertices with these indices.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DependencyEdge {
+    pub from: usize,
+    pub to: usize,
+    pub label: String,
 }

@@ -70,7 +70,7 @@ impl<'a> Localized<'a> {
         self.id
     }
 
-    /// Returns the arguments as `(name, value)`, in their original order.
+    /// Returns the named arguments, in their original order.
     pub fn args(self) -> impl Iterator<Item = (&'a str, &'a str)> {
         let mut fields = self.args.split(SEPARATOR);
         std::iter::from_fn(move || Some((fields.next()?, fields.next()?)))

@@ -1,10 +1,11 @@
 //! Tests for the engine's guarantees: determinism, draws, streams, disks, clocks and faults.
 
 use crate::common::{Behavior, cluster, constant_link, uniform_link};
+use netsplit_sim::core::{KeepaliveTimeout, WriteCounts};
 use netsplit_sim::NodeId;
 use netsplit_sim::Simulation;
 use netsplit_sim::cluster::Stop;
-use netsplit_sim::distribution::Distribution;
+use netsplit_sim::distribution::{MixtureComponent, Distribution};
 use netsplit_sim::draw;
 use netsplit_sim::fault::{Fault, FaultKind, MessageName, Selector};
 use netsplit_sim::history::ObservationKind;
@@ -45,8 +46,8 @@ fn sample_means_match_the_formulas() {
         Distribution::Pareto { scale: ms, shape: 4.0 },
         Distribution::Erlang { mean: 5 * ms, phases: 2 },
         Distribution::Mixture(vec![
-            (0.9, Distribution::Constant(ms)),
-            (0.1, Distribution::Exponential { mean: 9 * ms }),
+            MixtureComponent { weight: 0.9, distribution: Distribution::Constant(ms) },
+            MixtureComponent { weight: 0.1, distribution: Distribution::Exponential { mean: 9 * ms } },
         ]),
         Distribution::Empirical(vec![ms, 2 * ms, 9 * ms]),
     ];
@@ -142,7 +143,7 @@ fn streams_break_when_the_process_dies_and_when_nothing_gets_through() {
 /// Builds two echoing nodes that have this keepalive timeout.
 fn keepalive_cluster(timeout: u64) -> netsplit_sim::Cluster<crate::common::TestNode> {
     crate::common::cluster_with(3, constant_link(10, Stream), &[Behavior::Echo, Behavior::Echo], |meta| {
-        meta.keepalive_timeouts = vec![(0, timeout)];
+        meta.keepalive_timeouts = vec![KeepaliveTimeout { peer_role: 0, timeout }];
     })
 }
 
@@ -171,7 +172,7 @@ fn a_rebooted_machine_resets_its_old_connections() {
             constant_link(10, Stream),
             &[Behavior::SendSequence, Behavior::Collect],
             |meta| {
-                meta.keepalive_timeouts.extend(keepalive.map(|timeout| (0, timeout)));
+                meta.keepalive_timeouts.extend(keepalive.map(|timeout| KeepaliveTimeout { peer_role: 0, timeout }));
             },
         );
         sim.schedule_fault(fault(500, Some(2_000), FaultKind::Crash { host: true }, 1));
@@ -241,11 +242,11 @@ fn a_power_cut_between_write_and_sync_loses_the_write() {
     crash.at += MILLISECOND / 2;
     sim.schedule_fault(crash);
     sim.run(10 * MILLISECOND, u64::MAX);
-    assert_eq!(sim.core().write_counts(NodeId(1)), (9, 1));
+    assert_eq!(sim.core().write_counts(NodeId(1)), WriteCounts { total: 9, at_risk: 1 });
     assert_eq!(sim.core().next_sync(NodeId(1)), Some(11 * MILLISECOND));
     sim.record_details(true);
     sim.run(100 * MILLISECOND, u64::MAX);
-    assert_eq!((sim.core().write_counts(NodeId(1)), sim.core().next_sync(NodeId(1))), ((9, 0), None));
+    assert_eq!((sim.core().write_counts(NodeId(1)), sim.core().next_sync(NodeId(1))), (WriteCounts { total: 9, at_risk: 0 }, None));
     let mut observations = Vec::new();
     sim.drain(&mut observations);
     assert!(
@@ -332,7 +333,7 @@ fn a_fault_on_one_direction_spares_the_other() {
         (FaultKind::Latency(100 * MILLISECOND), baseline - 100),
         (FaultKind::Flap(2 * SECOND), 0),
         (FaultKind::Cut, 0),
-        (FaultKind::Reorder(1.0, 100 * MILLISECOND), baseline - 100),
+        (FaultKind::Reorder { probability: 1.0, delay: 100 * MILLISECOND }, baseline - 100),
     ];
     for (kind, affected) in cases {
         let counts = [(0, true), (1, true), (0, false), (1, false)]

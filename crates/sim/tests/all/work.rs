@@ -4,11 +4,11 @@
 use netsplit_sim::cluster::Stop;
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::digest::Digest;
-use netsplit_sim::distribution::Distribution;
+use netsplit_sim::distribution::{MixtureComponent, Distribution};
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
 use netsplit_sim::network::{Network, Profile, Transport};
-use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus, WorkId};
+use netsplit_sim::node::{JobCounts, Ctx, Message, Node, NodeId, NodeStatus, WorkId};
 use netsplit_sim::time::{MICROSECOND, MILLISECOND, Nanos};
 use netsplit_sim::trace::Kind;
 use netsplit_sim::view::{Body, Detail, NodeView};
@@ -129,7 +129,7 @@ impl Node for Worker {
                 Cancel(number) => self.stop(self.handles[number], ctx),
                 Report(busy, waiting) => {
                     ctx.report_load(busy, waiting);
-                    assert_eq!(ctx.load(), (busy, waiting));
+                    assert_eq!(ctx.load(), JobCounts { in_service: busy, waiting });
                 }
             },
             Timer::Done(number) => {
@@ -580,8 +580,8 @@ fn mean_latency_is_insensitive_to_the_demand_distribution() {
         Distribution::Exponential { mean },
         Distribution::Constant(mean),
         Distribution::Mixture(vec![
-            (0.9, Distribution::Constant(mean / 2)),
-            (0.1, Distribution::Constant(mean * 11 / 2)),
+            MixtureComponent { weight: 0.9, distribution: Distribution::Constant(mean / 2) },
+            MixtureComponent { weight: 0.1, distribution: Distribution::Constant(mean * 11 / 2) },
         ]),
     ] {
         let mut sim = station(1, 1, demands.clone(), u64::MAX);

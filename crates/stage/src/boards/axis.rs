@@ -1,6 +1,6 @@
 //! The shared axis of a board with tracks: its scale, its ticks, and the markers and brackets along it.
 
-use netsplit_sim::scene::{Bracket, Marker, Tracks, count, decimal};
+use netsplit_sim::scene::{AxisTick, Bracket, Marker, Tracks, count, decimal};
 use netsplit_sim::time::SECOND;
 
 use super::round_step;
@@ -61,7 +61,7 @@ impl Axis {
         // A system's own labels name entries, so they go below the middle of a cell.
         let names_cells = self.unit == Unit::Entries && !tracks.ticks.is_empty();
         let shift = if names_cells { self.unit_width() / 2.0 } else { 0.0 };
-        for (position, label) in ticks.iter().filter(|(position, _)| self.shows(*position)) {
+        for AxisTick { position, label } in ticks.iter().filter(|tick| self.shows(tick.position)) {
             let (x, label) = (self.x(*position) + shift, painter.translate(label));
             let places = [Align::Center, Align::Right].map(|align| (point(x, label_y), align));
             if let Some((area, _)) = painter.find_place(strip, &places, font, &label) {
@@ -72,7 +72,7 @@ impl Axis {
     }
 
     /// Returns ticks at round positions, for a system that has no labels of its own. A key space gets none.
-    fn round_ticks(&self) -> Vec<(u64, String)> {
+    fn round_ticks(&self) -> Vec<AxisTick> {
         if self.unit == Unit::Keys {
             return Vec::new();
         }
@@ -85,7 +85,7 @@ impl Axis {
             Unit::Entries | Unit::Keys => count(position),
         };
         let positions = (self.from.div_ceil(step)..=self.to / step).map(|index| index * step);
-        positions.map(|position| (position, label(position))).collect()
+        positions.map(|position| AxisTick { position, label: label(position) }).collect()
     }
 
     /// Draws a marker. Its label goes into the strip above the rows, or else into the one below.

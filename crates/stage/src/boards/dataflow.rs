@@ -1,6 +1,6 @@
 //! Draws a dataflow board: tasks in phases, and the edges between them.
 
-use netsplit_sim::scene::{Board, Dataflow, Fill, Tone};
+use netsplit_sim::scene::{TaskIndex, Board, Dataflow, Fill, Tone};
 
 use super::queue::{HEADING_HEIGHT, phase_areas};
 use super::{Needs, Remarks, headers, select};
@@ -24,7 +24,7 @@ pub(super) fn needs(dataflow: &Dataflow) -> Needs {
 pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Remarks {
     let Board::Dataflow(dataflow) = board else { return Remarks::default() };
     let columns = phase_areas(&dataflow.phases, area, (area.width * 0.07).clamp(16.0, 110.0));
-    let mut tasks: Vec<((usize, usize), Rect)> = Vec::new();
+    let mut tasks: Vec<(TaskIndex, Rect)> = Vec::new();
     let mut hidden = 0;
     for (phase_index, (phase, column)) in dataflow.phases.iter().zip(columns).enumerate() {
         painter.dimmed = false;
@@ -44,19 +44,19 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
         for (order, index) in visible.into_iter().enumerate() {
             let center = point(body.center().x, body.y + pitch * (order as f64 + 0.5));
             let bounds = Rect::around(center, body.width, (pitch * 0.85).min(MAX_TASK_SIZE.1));
-            tasks.push(((phase_index, index), bounds));
+            tasks.push((TaskIndex { phase: phase_index, index }, bounds));
         }
         painter.anchor(&phase.header.id, body);
     }
     let area_of =
-        |task: (usize, usize)| tasks.iter().find(|(other, _)| *other == task).map(|(_, area)| *area);
+        |task: TaskIndex| tasks.iter().find(|(other, _)| *other == task).map(|(_, area)| *area);
     for edge in &dataflow.edges {
         let (Some(from), Some(to)) = (area_of(edge.from), area_of(edge.to)) else { continue };
         let stroke = Color::STRONG_LINE.stroke(1.1);
         let ends = vec![point(from.right(), from.center().y), point(to.x, to.center().y)];
         painter.line(ends, if edge.delivered { stroke } else { stroke.dotted() });
     }
-    for ((phase, index), area) in tasks {
+    for (TaskIndex { phase, index }, area) in tasks {
         let (phase, task) = (&dataflow.phases[phase], &dataflow.phases[phase].items[index]);
         painter.focus(
             painter.is_subject(&task.id) || painter.is_subject(&phase.header.id) || task.fill == Fill::Lost,

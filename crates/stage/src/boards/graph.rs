@@ -1,6 +1,6 @@
 //! Draws the line charts above the rows of a board with tracks.
 
-use netsplit_sim::scene::{Curve, Graph};
+use netsplit_sim::scene::{CurvePoint, GraphLevel, CurveKind, Curve, Graph};
 
 use super::axis::Axis;
 use crate::chart::{Axes, Scale};
@@ -16,10 +16,10 @@ const GAP: f64 = 6.0;
 
 /// Returns a curve's color. The first two match the dashboard panel's true series and its query.
 fn color(curve: &Curve) -> Color {
-    match curve.hue {
-        0 => Color::BAD,
-        1 => Color::SERIES[0],
-        _ => Color::WARNING,
+    match curve.kind {
+        CurveKind::Truth => Color::BAD,
+        CurveKind::Measurement => Color::SERIES[0],
+        CurveKind::Highlight => Color::WARNING,
     }
 }
 
@@ -33,12 +33,12 @@ pub(super) fn draw(painter: &mut Painter<'_>, graphs: &[Graph], axis: &Axis, are
 }
 
 fn draw_graph(painter: &mut Painter<'_>, graph: &Graph, axis: &Axis, area: Rect) {
-    let (Some((low, _)), Some((high, _))) = (graph.levels.first(), graph.levels.last()) else { return };
+    let (Some(GraphLevel { value: low, .. }), Some(GraphLevel { value: high, .. })) = (graph.levels.first(), graph.levels.last()) else { return };
     let plot = Rect { x: axis.plot.x, width: axis.plot.width, ..area.trim(0.0, 7.0, 0.0, 6.0) };
     let axes = Axes::new(plot, Scale::linear(axis.from as f64, axis.to as f64), Scale::linear(*low, *high));
-    let sample = |(at, value): &(u64, f64)| (*at as f64, *value);
+    let sample = |point: &CurvePoint| (point.position as f64, point.value);
     painter.dimmed = false;
-    for (value, label) in graph.levels.iter().rev() {
+    for GraphLevel { value, label } in graph.levels.iter().rev() {
         let left = point(plot.x, axes.y(*value));
         painter.line(vec![left, left.offset(plot.width, 0.0)], Color::HAIRLINE.stroke(1.0));
         let places = [(left.offset(-8.0, 0.0), Align::Right)];

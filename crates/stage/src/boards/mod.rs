@@ -22,7 +22,7 @@ pub(crate) mod transactions;
 mod trend;
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_sim::scene::{Board, count};
+use netsplit_sim::scene::{BoardHeading, Board, count};
 use netsplit_sim::text;
 use netsplit_sim::view::localized;
 
@@ -140,7 +140,7 @@ pub(crate) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) {
 }
 
 fn draw_heading(painter: &mut Painter<'_>, board: &Board, remarks: &Remarks, area: Rect) {
-    let (title, subtitle) = board.heading();
+    let BoardHeading { title, subtitle } = board.heading();
     let (title, at) = (painter.translate(title), point(area.x, area.center().y));
     let font = bold(if area.width >= 560.0 && bold(13.5).width(&title) <= area.width { 13.5 } else { 12.0 });
     let title = painter.fitted(at, Align::Left, area.width, font, Color::INK, &title);

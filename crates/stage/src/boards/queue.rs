@@ -1,6 +1,6 @@
 //! Draws a queue board: trays of squares, one square per message or request.
 
-use netsplit_sim::scene::{Board, Fill, Phase, Queue, Tone, Tray};
+use netsplit_sim::scene::{TrayContents, Board, Fill, Phase, Queue, Tone, Tray};
 
 use super::{Needs, Remarks, headers, round_step, select};
 use crate::comparison::item_count;
@@ -163,7 +163,7 @@ fn draw_tray(painter: &mut Painter<'_>, placed: &PlacedTray<'_>, pitch: f64, per
         rect(x, top + row as f64 * pitch + (pitch - side) / 2.0, side, side)
     };
     let mut used = 0;
-    for (count, hue, fill) in &tray.contents {
+    for TrayContents { count, hue, fill } in &tray.contents {
         let end = (used + count.div_ceil(per_square)).min(columns * rows);
         let (color, cells) = (painter.color(*hue, Tone::Normal), (used..end).map(square).collect());
         // Hatching and crosses would be illegible at this size.

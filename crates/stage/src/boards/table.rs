@@ -1,7 +1,7 @@
 //! Lays out boards that are tables: placement, versions and views. `table_cells` draws their contents.
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_sim::scene::{Arrow, Board, Column, Note, Row, Table, Tone};
+use netsplit_sim::scene::{CellIndex, ReplicaCount, Arrow, Board, Column, Note, Row, Table, Tone};
 use netsplit_sim::text;
 
 use super::table_cells::{self, CellStyle};
@@ -260,7 +260,7 @@ fn draw_headings(painter: &mut Painter<'_>, table: &Table, grid: &Grid, corner: 
 fn draw_row_end(painter: &mut Painter<'_>, table: &Table, row: &Row, area: Rect) {
     const DOT_SPACING: f64 = 12.0;
     let mut at = point(area.x, area.center().y);
-    let Some((live, wanted)) = row.replicas else {
+    let Some(ReplicaCount { live, wanted }) = row.replicas else {
         let (color, text) = (tone_color(row.note.tone, Color::MUTED), painter.translate(&row.note.text));
         if table.sections.is_empty() {
             painter.fitted(at, Align::Left, area.width, regular(11.5), color, &text);
@@ -310,7 +310,8 @@ fn draw_arrows(
             painter.arrow(ends, 1.2, Color::STRONG_LINE);
         }
     }
-    let area_of = |cell: (usize, usize)| {
+    let area_of = |CellIndex { row, column }: CellIndex| {
+let cell = (row, column);
         let drawn = contents.iter().find(|(other, _)| *other == cell).map(|(_, area)| *area);
         drawn.or_else(|| grid.cell(cell).map(|area| Rect::around(area.center(), 6.0, 6.0)))
     };

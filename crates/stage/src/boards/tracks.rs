@@ -116,7 +116,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
         rows.draw(painter, &tracks.rows[index], area);
     }
     for transfer in &tracks.transfers {
-        if let (Some(from), Some(to)) = (row_area(transfer.rows.0), row_area(transfer.rows.1)) {
+        if let (Some(from), Some(to)) = (row_area(transfer.rows.source), row_area(transfer.rows.target)) {
             draw_transfer(painter, transfer, &axis, from, to);
         }
     }

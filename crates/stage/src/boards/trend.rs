@@ -1,7 +1,7 @@
 //! Draws the small chart below a table's rows.
 
-use netsplit_sim::scene::{Trend, count};
-use netsplit_sim::time::SECOND;
+use netsplit_sim::scene::{TrendFault, TrendSample, Trend, count};
+use netsplit_sim::time::{TimeRange, SECOND};
 
 use crate::chart::{Axes, Scale, TICK_FONT};
 use crate::drawing::Drawing;
@@ -20,7 +20,7 @@ const TICK_STEPS: u64 = 4;
 /// Draws the chart at the bottom of `area`, if that leaves `table_height` above it. Returns what is left of the area.
 pub(super) fn draw(painter: &mut Painter<'_>, trend: &Trend, table_height: f64, area: Rect) -> Rect {
     let height = (area.height - table_height).min(MAX_HEIGHT);
-    let (start, end) = trend.period;
+    let TimeRange { start, end } = trend.period;
     if height < MIN_HEIGHT || start == end {
         return area;
     }
@@ -46,7 +46,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, trend: &Trend, table_height: f64, 
     axes.draw_curve(&mut drawing, &curve, Color::WARNING.stroke(1.4));
     drawing.dots(&Vec::from_iter(curve[0].last().map(|last| axes.point(*last))), 3.0, Color::INK.into());
 
-    for (from, to, name) in &trend.faults {
+    for TrendFault { start: from, end: to, name } in &trend.faults {
         let (left, right) = (axes.x(*from as f64), axes.x(*to as f64));
         painter.fill(Rect { x: left, width: (right - left).max(1.0), ..plot }, 0.0, Color::BAD.at(0.07));
         let places =
@@ -61,7 +61,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, trend: &Trend, table_height: f64, 
 /// Returns the corners of a line that stays level between the samples.
 fn steps(trend: &Trend) -> Vec<(f64, f64)> {
     let mut corners: Vec<(f64, f64)> = Vec::new();
-    for (time, value) in &trend.samples {
+    for TrendSample { time, value } in &trend.samples {
         corners.extend(corners.last().map(|(_, previous)| (*time as f64, *previous)));
         corners.push((*time as f64, *value));
     }

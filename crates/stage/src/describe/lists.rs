@@ -1,6 +1,6 @@
 //! Describes what consists of lists of items: inventories, machines, queues and dataflows.
 
-use netsplit_sim::scene::{Chip, Dataflow, Header, Inventory, Process, Queue, count};
+use netsplit_sim::scene::{TrayContents, Chip, Dataflow, Header, Inventory, Process, Queue, count};
 use netsplit_sim::text;
 
 use super::words::{MAX_ROWS, Words};
@@ -47,7 +47,7 @@ pub(super) fn queue(words: &Words<'_>, queue: &Queue, lines: &mut Vec<String>) {
         lines.push(words.fact("speech-stage", &stage, &words.list(&names)));
         for tray in trays() {
             let amounts =
-                tray.contents.iter().filter(|(amount, ..)| *amount > 0).map(|&(amount, hue, fill)| {
+                tray.contents.iter().filter(|TrayContents { count: amount, .. }| *amount > 0).map(|&TrayContents { count: amount, hue, fill }| {
                     let meaning = words.meaning(&Chip::default().hue(hue).fill(fill));
                     words.phrase(&text!("speech-amount", count = amount), &[&meaning])
                 });

@@ -1,6 +1,6 @@
 //! Describes placement, versions and views.
 
-use netsplit_sim::scene::{BoardKind, Table};
+use netsplit_sim::scene::{ReplicaCount, BoardKind, Table};
 use netsplit_sim::text;
 
 use super::words::{MAX_ROWS, Words, add_to_group};
@@ -37,7 +37,7 @@ pub(super) fn describe(words: &Words<'_>, kind: BoardKind, table: &Table, lines:
             );
             sentences.push(words.about(&[heading, meaning]).sentence(&message, &[group]));
         }
-        if let Some((live, wanted)) = row.replicas {
+        if let Some(ReplicaCount { live, wanted }) = row.replicas {
             sentences.push(words.text(&text!("speech-replicas", count = live, wanted = wanted)));
         }
         lines.push(words.row(&who, sentences, &row.note));

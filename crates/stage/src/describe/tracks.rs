@@ -1,6 +1,7 @@
 //! Describes logs, key spaces and clocks.
 
-use netsplit_sim::scene::{BoardKind, Chip, Fill, Span, SpanForm, Track, Tracks, count, decimal, time};
+use netsplit_sim::time::Nanos;
+use netsplit_sim::scene::{AxisTick, BoardKind, Chip, Fill, Span, SpanForm, Track, Tracks, count, decimal, time};
 use netsplit_sim::text;
 
 use super::words::{MAX_ROWS, Words, add_to_group};
@@ -11,8 +12,8 @@ use crate::snapshot::Status;
 const MAX_SPANS: usize = 12;
 /// The number of commands that are named at the end of a folded log.
 const LATEST_COMMANDS: usize = 3;
-/// A time axis that reaches further than this (ns) is described in days.
-const DAY: u64 = 86_400_000_000_000;
+/// A time axis that reaches further than this is described in days.
+const DAY: Nanos = 86_400_000_000_000;
 
 /// Adds a line for each curve, row, marker, bracket and transfer.
 pub(super) fn describe(words: &Words<'_>, kind: BoardKind, tracks: &Tracks, lines: &mut Vec<String>) {
@@ -40,7 +41,7 @@ pub(super) fn describe(words: &Words<'_>, kind: BoardKind, tracks: &Tracks, line
     }
     for transfer in &tracks.transfers {
         let name = |row: usize| tracks.rows.get(row).map_or(String::new(), |row| words.name(&row.header));
-        let (who, target) = (name(transfer.rows.0), name(transfer.rows.1));
+        let (who, target) = (name(transfer.rows.source), name(transfer.rows.target));
         let place = axis.place(&[(transfer.from, transfer.to)]);
         let message = text!("speech-transfer", who = who, target = target, place = place);
         lines.push(words.sentence(&message, &[&transfer.note.text]));
@@ -148,8 +149,8 @@ impl Axis<'_> {
     /// Lists the axis's own labels within some ranges, such as the names of keys. Without any, returns the selector `none`.
     fn names(&self, ranges: &[(u64, u64)]) -> String {
         let ticks =
-            self.tracks.ticks.iter().filter(|(at, _)| ranges.iter().any(|it| (it.0..it.1).contains(at)));
-        let names: Vec<String> = ticks.map(|(_, label)| self.words.text(label)).collect();
+            self.tracks.ticks.iter().filter(|AxisTick { position: at, .. }| ranges.iter().any(|it| (it.0..it.1).contains(at)));
+        let names: Vec<String> = ticks.map(|AxisTick { label, .. }| self.words.text(label)).collect();
         if names.is_empty() { "none".to_owned() } else { self.words.list(&names) }
     }
 

@@ -37,7 +37,7 @@ impl Drawing {
         };
         for shape in &mut self.shapes[first..] {
             match &mut shape.figure {
-                Figure::Rects(areas, radius) => {
+                Figure::Rects { rects: areas, radius } => {
                     areas.iter_mut().for_each(resize);
                     *radius *= scale;
                 }
@@ -80,7 +80,7 @@ impl Drawing {
     /// Draws rectangles with rounded corners as one shape.
     pub fn boxes(&mut self, areas: &[Rect], radius: f64, fill: Option<Paint>, stroke: Option<Stroke>) {
         if !areas.is_empty() {
-            self.shapes.push(Shape::new(Figure::Rects(areas.to_vec(), radius), fill, stroke));
+            self.shapes.push(Shape::new(Figure::Rects { rects: areas.to_vec(), radius }, fill, stroke));
         }
     }
 
@@ -121,8 +121,8 @@ impl Drawing {
     }
 
     /// Draws one line of text from its top left corner, and returns its width.
-    pub fn label(&mut self, (x, y): (f64, f64), font: Font, color: Color, text: &str) -> f64 {
-        self.text(point(x, y + font.size * LEADING / 2.0), Align::Left, font, color, text);
+    pub fn label(&mut self, corner: Point, font: Font, color: Color, text: &str) -> f64 {
+        self.text(corner.offset(0.0, font.size * LEADING / 2.0), Align::Left, font, color, text);
         font.width(text)
     }
 

@@ -6,6 +6,7 @@
 //! The *subjects* are the elements that the spotlight points at, and `bright_nodes` lists their nodes. While there
 //! are any, `painter.focus(false)` dims the shapes that follow, and `painter.focus(true)` keeps them bright.
 
+use netsplit_sim::network::DirectedLink;
 use netsplit_sim::scene::{Flow, FlowKind, Tone};
 
 use crate::geometry::{Point, Rect};
@@ -46,11 +47,11 @@ pub(super) fn draw_links(
 ) -> Vec<Line> {
     let snapshot = painter.snapshot;
     let mut lines = Vec::new();
-    let joins_servers = |link: &&Link| !snapshot.is_client(link.ends.0) && !snapshot.is_client(link.ends.1);
+    let joins_servers = |link: &&Link| !snapshot.is_client(link.ends.from) && !snapshot.is_client(link.ends.to);
     let server_count = snapshot.actors.iter().filter(|actor| !actor.is_client).count();
     let is_mesh = snapshot.links.iter().filter(joins_servers).count() > server_count;
     for link in &snapshot.links {
-        let (from, to) = link.ends;
+        let DirectedLink { from, to } = link.ends;
         let is_fault = link.state.is_fault();
         let has_flow = snapshot.scene.flows.iter().any(|flow| link.joins(flow.from, flow.to));
         let is_unrelated = !bright_nodes.contains(&from) && !bright_nodes.contains(&to);
@@ -130,7 +131,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_node
             tone_color(flow.tone, if flow.kind == FlowKind::Pipe { Color::INK } else { Color::FAINT });
         let (label, ends_at_machine) = (painter.translate(&flow.label), snapshot.machine(flow.to).is_some());
         lines.push(Line { route, label, color, dimmed: painter.dimmed, ends_at_machine });
-        picture.lines.push((flow.from, flow.to));
+        picture.lines.push(DirectedLink { from: flow.from, to: flow.to });
     }
     lines
 }

@@ -32,6 +32,7 @@ pub(crate) mod topology;
 use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::scene::{Arrangement, Group};
 
+use crate::MovedNode;
 use crate::geometry::{Rect, point};
 use crate::painter::Painter;
 use crate::picture::{NodePlace, Options, Picture};
@@ -72,7 +73,7 @@ pub(crate) fn need_for_height(snapshot: &Snapshot) -> f64 {
 
 /// Puts the nodes that the user has moved in their new places.
 fn move_nodes(nodes: &mut [NodePlace], options: &Options, area: Rect) {
-    for (id, fraction) in &options.moved_nodes {
+    for MovedNode { node: id, center: fraction } in &options.moved_nodes {
         if let Some(node) = nodes.iter_mut().find(|node| node.id == *id) {
             let center = point(area.x + fraction.x * area.width, area.y + fraction.y * area.height);
             let (dx, dy) = (center.x - node.body.center().x, center.y - node.body.center().y);

@@ -7,6 +7,7 @@ use netsplit_sim::text;
 
 use super::fence;
 use super::sides::{quorum_label, sides};
+use crate::PartitionLine;
 use crate::geometry::{Point, Rect, point};
 use crate::metrics::{Font, bold};
 use crate::painter::{Align, Painter};
@@ -48,7 +49,7 @@ pub(super) fn draw(
     for &Cut { fault, line } in &cuts {
         // A user can drag only the line of a partition into two sides.
         if cuts.iter().filter(|cut| cut.fault == fault).count() == 1 {
-            picture.partition_lines.push((fault, line));
+            picture.partition_lines.push(PartitionLine { fault, ends: line });
         }
         draw_zigzag(painter, &line, TOOTH_HEIGHT);
         painter.anchor("partition", Rect::around(line[0].mix(line[1], 0.5), 10.0, 10.0));
@@ -97,8 +98,8 @@ fn straight_cuts(
             let placed: Vec<_> =
                 placed.map(|node| (node, behind.contains(&node.id) || side.contains(&node.id))).collect();
             let drawn =
-                options.drawn_partitions.iter().find(|(it, line)| *it == fault && separates(*line, &placed));
-            let line = drawn.map(|(_, line)| *line).or_else(|| straight_line(&placed, &titles, area))?;
+                options.drawn_partitions.iter().find(|PartitionLine { fault: it, ends: line }| *it == fault && separates(*line, &placed));
+            let line = drawn.map(|PartitionLine { ends: line, .. }| *line).or_else(|| straight_line(&placed, &titles, area))?;
             cuts.iter().all(|cut| !intersect(cut.line, line)).then_some((index, Cut { fault, line }))
         })?;
         behind.extend(rest.remove(index));

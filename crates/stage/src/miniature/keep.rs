@@ -1,6 +1,6 @@
 //! Decides which parts of a board, or of a map whose nodes have contents, a thumbnail keeps.
 
-use netsplit_sim::scene::{Board, Phase, Queue, Tone, Tray};
+use netsplit_sim::scene::{TrayContents, Board, Phase, Queue, Tone, Tray};
 
 use super::marks::{self, Kind, Mark};
 use crate::boards::headers;
@@ -71,7 +71,7 @@ pub(super) fn of_machines(painter: &Painter<'_>, map: &Picture) -> Vec<Mark> {
 
 /// Keeps the trays in the spotlight, or else the fullest ones, and lets a square stand for enough items to be large.
 pub(super) fn shorten_queue(painter: &Painter<'_>, queue: &mut Queue) {
-    let length = |tray: &Tray| tray.contents.iter().map(|(count, ..)| count).sum::<u64>();
+    let length = |tray: &Tray| tray.contents.iter().map(|TrayContents { count, .. }| count).sum::<u64>();
     let matters = |tray: &Tray| headers::is_subject(painter, &tray.header) || tray.note.tone == Tone::Bad;
     let has_content = |phase: &Phase<Tray>| phase.items.iter().any(|tray| matters(tray) || length(tray) > 0);
     if queue.phases.iter().any(has_content) {
@@ -97,6 +97,6 @@ pub(super) fn shorten_queue(painter: &Painter<'_>, queue: &mut Queue) {
     };
     let per_square = queue.phases.iter().map(demand).max().unwrap_or(0).div_ceil(MAX_SQUARES).max(1);
     for tray in queue.phases.iter_mut().flat_map(|phase| &mut phase.items) {
-        tray.contents.iter_mut().for_each(|(count, ..)| *count = count.div_ceil(per_square));
+        tray.contents.iter_mut().for_each(|TrayContents { count, .. }| *count = count.div_ceil(per_square));
     }
 }

@@ -71,11 +71,11 @@ pub(super) fn of_shapes(snapshot: &Snapshot, shapes: &[Shape]) -> Vec<Mark> {
         };
         match &shape.figure {
             // The two bars of a pause symbol stay together.
-            Figure::Rects(bars, radius) if bars.len() == 2 && (*radius - 0.5).abs() < 0.01 => {
+            Figure::Rects { rects: bars, radius } if bars.len() == 2 && (*radius - 0.5).abs() < 0.01 => {
                 add(shape.figure.clone(), bars[0].union(bars[1]));
             }
-            Figure::Rects(areas, radius) => {
-                areas.iter().for_each(|area| add(Figure::Rects(vec![*area], *radius), *area));
+            Figure::Rects { rects: areas, radius } => {
+                areas.iter().for_each(|area| add(Figure::Rects { rects: vec![*area], radius: *radius }, *area));
             }
             Figure::Paths(paths) => {
                 let points = paths.iter().flatten().map(|at| rect(at.x, at.y, 0.0, 0.0));
@@ -105,15 +105,15 @@ fn classify(shape: &Shape, bounds: Rect) -> Option<Kind> {
     match &shape.figure {
         _ if size < 4.5 => None,
         // A pause symbol.
-        Figure::Rects(bars, _) if bars.len() > 1 => Some(Kind::Symbol),
+        Figure::Rects { rects: bars, .. } if bars.len() > 1 => Some(Kind::Symbol),
         // A circle. A small hollow one is a part of an icon.
-        Figure::Rects(_, radius) if radius * 2.0 >= size - 0.1 => {
+        Figure::Rects { radius, .. } if radius * 2.0 >= size - 0.1 => {
             (shape.fill.is_some() || !is_small).then_some(Kind::Symbol)
         }
-        Figure::Rects(..) if stroke.is_none() && fill.is_some_and(|fill| fill.opacity < MIN_PALE_CELL) => {
+        Figure::Rects { .. } if stroke.is_none() && fill.is_some_and(|fill| fill.opacity < MIN_PALE_CELL) => {
             Some(Kind::Backdrop)
         }
-        Figure::Rects(..) => Some(Kind::Cell),
+        Figure::Rects { .. } => Some(Kind::Cell),
         // A polygon, whose path repeats its first corner, so a triangle has four points.
         Figure::Paths(paths) if shape.fill.is_some() => Some(match paths[0].len() {
             4 if is_small && stroke.is_none() => Kind::Arrowhead,
@@ -182,7 +182,7 @@ impl Mark {
             return Shape::new(figure, Some(self.color().into()), None);
         }
         let is_dashed = self.shape.stroke.is_some_and(|stroke| stroke.dash.is_some());
-        if let Figure::Rects(areas, _) = &figure
+        if let Figure::Rects { rects: areas, .. } = &figure
             && self.kind == Kind::Cell
             && is_dashed
             && areas[0].width.min(areas[0].height) < MIN_DASHED_SIZE
@@ -213,7 +213,7 @@ impl Mark {
     /// Returns the bounds of a cell or a symbol on the card.
     pub(crate) fn area_on_card(&self, projection: &Projection) -> Rect {
         let areas = match self.project(projection) {
-            Figure::Rects(areas, _) => areas,
+            Figure::Rects { rects: areas, .. } => areas,
             Figure::Paths(paths) => paths.iter().flatten().map(|at| rect(at.x, at.y, 0.0, 0.0)).collect(),
             Figure::Text(bounds, ..) => vec![bounds],
         };
@@ -235,7 +235,7 @@ impl Mark {
             _ => projection.point(at),
         };
         match &self.shape.figure {
-            Figure::Rects(areas, radius) => {
+            Figure::Rects { rects: areas, radius } => {
                 let project = |area: &Rect| {
                     let corner = place(Point { x: area.x, y: area.y });
                     let opposite = place(Point { x: area.right(), y: area.bottom() });
@@ -243,7 +243,7 @@ impl Mark {
                     if is_hollow && area.width > 8.0 { area.grow(-2.0) } else { area }
                 };
                 let limit = if self.kind == Kind::Symbol { f64::MAX } else { 10.0 };
-                Figure::Rects(areas.iter().map(project).collect(), (radius * zoom).min(limit))
+                Figure::Rects { rects: areas.iter().map(project).collect(), radius: (radius * zoom).min(limit) }
             }
             Figure::Paths(paths) if self.kind == Kind::Arrowhead => {
                 let tip = place(paths[0][0]);

@@ -1,5 +1,6 @@
 //! Draws a map of plain nodes for a thumbnail: a few named nodes that keep their relative places.
 
+use netsplit_sim::network::DirectedLink;
 use netsplit_sim::declare::Role;
 use netsplit_sim::math::sqrt;
 use netsplit_sim::view::Mark;
@@ -63,15 +64,14 @@ pub(super) fn draw(stage: &Painter<'_>, map: &Picture, messages: &[InFlight], ro
         .extend(nodes.iter().map(|node| node.body.trim_top(if has_crown(node) { -11.0 } else { 0.0 })));
     draw_connections(&mut painter, &mut picture);
     // The edges of a graph and the channels of a stream are neither links nor flows.
-    let is_drawn = |(a, b): (u32, u32)| picture.lines.contains(&(a, b)) || picture.lines.contains(&(b, a));
-    for route in map.lines.iter().filter(|ends| !is_drawn(**ends)).filter_map(|(a, b)| picture.route(*a, *b))
+    for route in map.lines.iter().filter(|line| !picture.has_line(line.from, line.to)).filter_map(|line| picture.route(line.from, line.to))
     {
         painter.line(route.points(), Color::STRONG_LINE.stroke(1.0).faded(0.55));
     }
     let mut visible: Vec<InFlight> = Vec::new();
     for message in messages.iter().filter(|message| message.kind.role != Role::Client) {
-        let (from, to) = message.ends;
-        let is_alone = visible.iter().all(|other| other.ends != (from, to) && other.ends != (to, from));
+        let DirectedLink { from, to } = message.ends;
+        let is_alone = visible.iter().all(|other| !other.ends.joins(from, to));
         let middle = picture.route(from, to).map(|route| Rect::around(route.point_at(0.5), 20.0, 20.0));
         let has_room = middle.is_some_and(|area| picture.nodes.iter().all(|node| !node.body.overlaps(area)));
         if is_alone && has_room && visible.len() < MAX_MESSAGES {
@@ -109,7 +109,7 @@ fn select(painter: &Painter<'_>, map: &Picture, capacity: usize) -> Vec<(NodePla
     };
     let is_first = |actor: &Actor| painter.spotlight.subjects.first() == Some(&actor.name);
     let is_linked =
-        |id: u32| subjects.iter().any(|it| map.lines.contains(&(*it, id)) || map.lines.contains(&(id, *it)));
+        |id: u32| subjects.iter().any(|it| map.has_line(*it, id));
 
     let mut nodes: Vec<(&NodePlace, &Actor)> =
         map.nodes.iter().filter_map(|place| Some((place, snapshot.actor(place.id)?))).collect();

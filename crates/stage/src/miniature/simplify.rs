@@ -34,18 +34,18 @@ fn merge_into_earlier(earlier: &mut [Shape], shape: &Shape) -> bool {
 
 fn is_dot(shape: &Shape) -> bool {
     let is_tiny = |area: &Rect| area.width.max(area.height) <= MAX_DOT_SIZE;
-    matches!(&shape.figure, Figure::Rects(areas, _) if areas.first().is_some_and(is_tiny))
+    matches!(&shape.figure, Figure::Rects { rects: areas, .. } if areas.first().is_some_and(is_tiny))
 }
 
 fn rounded(figure: Figure) -> Figure {
     match figure {
-        Figure::Rects(areas, radius) => {
+        Figure::Rects { rects: areas, radius } => {
             let is_plain = areas.iter().all(|area| area.width.min(area.height) <= MAX_PLAIN_SIZE);
             let round = |area: &Rect| {
                 let width = area.width.round().max(1.0);
                 rect(area.x.round(), area.y.round(), width, area.height.round().max(1.0))
             };
-            Figure::Rects(areas.iter().map(round).collect(), if is_plain { 0.0 } else { radius.round() })
+            Figure::Rects { rects: areas.iter().map(round).collect(), radius: if is_plain { 0.0 } else { radius.round() } }
         }
         Figure::Paths(paths) => {
             let round = |path: &Vec<Point>| {
@@ -66,7 +66,7 @@ fn absorb(target: &mut Shape, shape: &Shape) -> bool {
         return false;
     }
     match (&mut target.figure, &shape.figure) {
-        (Figure::Rects(areas, radius), Figure::Rects(more, other)) if (*radius - other).abs() < 0.5 => {
+        (Figure::Rects { rects: areas, radius }, Figure::Rects { rects: more, radius: other }) if (*radius - other).abs() < 0.5 => {
             areas.extend(more);
         }
         (Figure::Paths(paths), Figure::Paths(more)) if shape.fill.is_none() => paths.extend_from_slice(more),
@@ -81,14 +81,14 @@ mod tests {
     use crate::shape::Color;
 
     fn square(x: f64, size: f64, color: Color) -> Shape {
-        Shape::new(Figure::Rects(vec![rect(x, 0.0, size, size)], 1.0), Some(color.into()), None)
+        Shape::new(Figure::Rects { rects: vec![rect(x, 0.0, size, size)], radius: 1.0 }, Some(color.into()), None)
     }
 
     #[test]
     fn dots_are_merged_by_color_but_larger_shapes_keep_their_order() {
         let alternating = |size| [Color::BAD, Color::GOOD, Color::BAD].map(|color| square(0.4, size, color));
         let dots = simplify(alternating(2.0));
-        assert_eq!(dots[0].figure, Figure::Rects(vec![rect(0.0, 0.0, 2.0, 2.0); 2], 0.0));
+        assert_eq!(dots[0].figure, Figure::Rects { rects: vec![rect(0.0, 0.0, 2.0, 2.0); 2], radius: 0.0 });
         assert_eq!((dots.len(), simplify(alternating(20.0)).len()), (2, 3));
     }
 }

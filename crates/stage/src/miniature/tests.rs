@@ -37,7 +37,7 @@ fn texts(shapes: &[Shape]) -> Vec<&str> {
 fn solid_areas(shapes: &[Shape]) -> Vec<Rect> {
     let solid = shapes.iter().filter(|shape| shape.fill == Some(Color::of_hue(2, false).into()));
     let areas = solid.flat_map(|shape| match &shape.figure {
-        Figure::Rects(areas, _) => areas.clone(),
+        Figure::Rects { rects: areas, .. } => areas.clone(),
         _ => Vec::new(),
     });
     areas.collect()

@@ -3,6 +3,9 @@
 //! Each line of the map has at most one message in each direction. A message that has been passed over stays hidden during
 //! playback, so that none appears halfway.
 
+use netsplit_sim::time::Nanos;
+use netsplit_sim::network::DirectedLink;
+
 use crate::picture::{Picture, Ports};
 use crate::snapshot::stand_in;
 
@@ -16,10 +19,9 @@ const MAX_STOPPED: usize = 2;
 /// A message that could be drawn.
 #[derive(Clone, Copy, Debug)]
 pub struct Candidate {
-    /// The sender and the receiver.
-    pub ends: (u32, u32),
-    /// The time at which it was first sent (ns).
-    pub sent: u64,
+    pub ends: DirectedLink,
+    /// The time at which it was first sent.
+    pub sent: Nanos,
     /// Whether it is lost or held up.
     pub is_stopped: bool,
 }
@@ -40,19 +42,19 @@ pub struct Choice {
 #[derive(Default)]
 pub struct Selection {
     choices: Vec<Choice>,
-    /// The time of the previous frame (ns). The messages sent until then have been considered.
-    previous_time: Option<u64>,
+    /// The time of the previous frame. The messages sent until then have been considered.
+    previous_time: Option<Nanos>,
 }
 
 impl Selection {
-    /// Chooses among the messages of a frame. `time` is that of the frame (ns) if the run is playing.
-    pub fn choose(&mut self, picture: &Picture, candidates: &[Candidate], time: Option<u64>) -> &[Choice] {
+    /// Chooses among the messages of a frame. `time` is that of the frame if the run is playing.
+    pub fn choose(&mut self, picture: &Picture, candidates: &[Candidate], time: Option<Nanos>) -> &[Choice] {
         let considered = std::mem::replace(&mut self.previous_time, time).filter(|it| Some(*it) <= time);
         let previous = std::mem::take(&mut self.choices);
         let limit = MAX_MESSAGES.max(picture.nodes.iter().filter(|node| node.is_round).count());
         let tiles = first_tiles(picture);
         let lane_of =
-            |(from, to): (u32, u32)| [from, to].map(|it| stand_in(&tiles, stand_in(&picture.stand_ins, it)));
+            |DirectedLink { from, to }| [from, to].map(|it| stand_in(&tiles, stand_in(&picture.stand_ins, it)));
         let lines = Vec::from_iter(picture.lines.iter().copied().map(lane_of));
         for is_first_pass in [true, false] {
             for (index, &candidate) in candidates.iter().enumerate() {
@@ -94,8 +96,8 @@ mod tests {
     use super::*;
 
     fn chosen(selection: &mut Selection, messages: &[(u32, u64)], time: Option<u64>) -> Vec<(u32, u64)> {
-        let picture = Picture { lines: (1..30).map(|node| (0, node)).collect(), ..Picture::default() };
-        let candidate = |&(to, sent): &(u32, u64)| Candidate { ends: (0, to), sent, is_stopped: false };
+        let picture = Picture { lines: (1..30).map(|node| DirectedLink { from: 0, to: node }).collect(), ..Picture::default() };
+        let candidate = |&(to, sent): &(u32, u64)| Candidate { ends: DirectedLink { from: 0, to }, sent, is_stopped: false };
         let choices = selection.choose(&picture, &Vec::from_iter(messages.iter().map(candidate)), time);
         choices.iter().map(|choice| messages[choice.index]).collect()
     }

@@ -147,7 +147,7 @@ fn independent_fault(step: &Step) -> Fault {
         }
         9 => FaultKind::Loss(probability),
         10 => FaultKind::Duplicate(probability),
-        11 => FaultKind::Reorder(probability, 20 * MILLISECOND + magnitude % SECOND),
+        11 => FaultKind::Reorder { probability, delay: 20 * MILLISECOND + magnitude % SECOND },
         // Up to 20% fast or slow, in parts per million.
         12 => FaultKind::ClockDrift(draw::unit(magnitude) * 400_000.0 - 200_000.0),
         13 => FaultKind::ClockJump((magnitude % (4 * SECOND)) as i64 - 2 * SECOND as i64),

@@ -109,7 +109,7 @@ pub(super) fn timeout(latency: &Latency) -> f64 {
 }
 
 fn node_range(system: &str) -> RangeInclusive<f64> {
-    let (min, max, _) = match system {
+    let ranges::ServerCount { min, max, .. } = match system {
         "postgresql" | "mysql" => ranges::SINGLE_LEADER_NODES,
         "mongodb" => ranges::MONGODB_NODES,
         "etcd" => ranges::ETCD_NODES,

@@ -5,7 +5,7 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scene::Board;
 use netsplit_lab::stage::drawing::Drawing;
 use netsplit_lab::stage::poster::{legend_with_messages, message_shapes};
-use netsplit_lab::stage::{InFlight, LegendItem, Options, Picture, Rect, Snapshot, legend, rect};
+use netsplit_lab::stage::{Areas, InFlight, LegendItem, Options, Picture, Rect, Snapshot, legend, rect};
 use netsplit_lab::{Experiment, capabilities_of};
 use netsplit_on_demand::{on_demand, part};
 
@@ -109,7 +109,7 @@ impl Pane {
 
     fn draw_system(&mut self, drawing: &mut Drawing) {
         let picture = Picture::new(&self.snapshot, &self.options);
-        self.options.previous_areas = picture.board_area.map(|board| (picture.map_area, board));
+        self.options.previous_areas = Some(picture.areas());
         for message in self.messages.iter().filter(|_| !picture.is_board_only) {
             if self.seen_messages.iter().all(|seen| seen.name != message.name) {
                 self.seen_messages.push(message.clone());

@@ -8,7 +8,7 @@ use netsplit_lab::scenario::lesson::{Answer, Question};
 use netsplit_lab::scene::{Counter, Tone};
 use netsplit_lab::stage::drawing::{Drawing, Paragraph};
 use netsplit_lab::stage::svg::{escape, group};
-use netsplit_lab::stage::{Color, LegendItem, Rect, Snapshot, bold, describe_board, rect, regular};
+use netsplit_lab::stage::{point, Color, LegendItem, Rect, Snapshot, bold, describe_board, rect, regular};
 
 use super::pane::Pane;
 use crate::play::story::caption::caption_heading;
@@ -186,7 +186,8 @@ impl Composer {
         let paragraphs = content.paragraphs(session, &self.title);
         drawing.paragraphs(text, &paragraphs);
         // The heading uses the margin, so that the caption stays in place.
-        let (is_caption, corner) = (matches!(content, Content::Caption(_)), (CONTENT.x, HEADING_TOP));
+        let corner = point(CONTENT.x, HEADING_TOP);
+let is_caption = matches!(content, Content::Caption(_));
         if session.original_story.is_some() {
             let heading =
                 if is_caption { caption_heading(session) } else { translate("story-with-fix", &[]) };
@@ -263,12 +264,12 @@ impl Composer {
             );
         }
         drawing.label(
-            (FOOTER.right() - TIME_WIDTH - font.width(&position), FOOTER.y),
+            point(FOOTER.right() - TIME_WIDTH - font.width(&position), FOOTER.y),
             font,
             Color::MUTED,
             &position,
         );
-        drawing.label((FOOTER.right() - font.width(&time), FOOTER.y), font, Color::FAINT, &time);
+        drawing.label(point(FOOTER.right() - font.width(&time), FOOTER.y), font, Color::FAINT, &time);
     }
 }
 
@@ -305,9 +306,9 @@ fn draw_counters(drawing: &mut Drawing, area: Rect, snapshot: &Snapshot) {
                 Tone::Bad => Color::BAD,
                 _ => Color::INK,
             };
-            drawing.label((x, 0.0), small, Color::MUTED, &label);
-            let width = drawing.label((x, 20.0), large, color, &value);
-            drawing.label((x + width + 4.0, 33.0), small, Color::MUTED, &unit);
+            drawing.label(point(x, 0.0), small, Color::MUTED, &label);
+            let width = drawing.label(point(x, 20.0), large, color, &value);
+            drawing.label(point(x + width + 4.0, 33.0), small, Color::MUTED, &unit);
             x += pitch(counter);
         }
     });

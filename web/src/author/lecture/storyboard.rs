@@ -1,5 +1,7 @@
 //! Lists the images of a story's slides or of its video.
 
+use netsplit_lab::Nanos;
+
 use super::slide::Content;
 use crate::session::simulation::Session;
 use crate::session::simulation::lookahead::{Lookahead, MomentCue};
@@ -16,8 +18,8 @@ const UNPLANNED_FRAMES: u64 = 600;
 /// One image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shot {
-    /// The simulated time (ns).
-    pub time: u64,
+    /// The simulated time.
+    pub time: Nanos,
     pub content: Content,
     /// The moment whose question the previous slide asked.
     pub answered: Option<usize>,

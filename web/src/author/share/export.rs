@@ -44,7 +44,7 @@ pub fn export_file(
     let mut text = String::new();
     // Traces cover the events in the diagram if it is open, and the whole run otherwise.
     let event_range = match diagram.data.main_events() {
-        Some((first, last)) if cx.ui.shows_diagram() => first..last + 1,
+        Some(events) if cx.ui.shows_diagram() => *events.start()..events.end() + 1,
         _ => ALL_EVENTS,
     };
     let story_name;

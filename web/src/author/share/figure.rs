@@ -1,5 +1,6 @@
 //! The share dialog's Figure tab, which writes the run as a fenced block.
 
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::figure::{Figure, PANES};
 use netsplit_lab::scenario::{Scenario, limits};
@@ -55,7 +56,7 @@ impl FigureForm<'_> {
         let panes = PANES
             .iter()
             .zip(PANE_LABELS)
-            .map(|(id, label)| ((*id).to_owned(), raw_message(label).to_owned()));
+            .map(|(id, label)| Labeled { value: (*id).to_owned(), label: raw_message(label).to_owned() });
         let picture = self.select(
             "share-figure-picture",
             "share-figure-automatic",
@@ -103,17 +104,17 @@ impl FigureForm<'_> {
         &self,
         label_id: &'static str,
         empty_id: &'static str,
-        mut offers: Vec<(T, String)>,
+        mut offers: Vec<Labeled<T>>,
         list: fn(&mut Figure) -> &mut Vec<T>,
         index: usize,
     ) -> El {
         let mut figure = self.figure.clone();
         let entries = list(&mut figure);
         let (chosen, count) = (entries.get(index), entries.len());
-        if let Some(own) = chosen.filter(|own| offers.iter().all(|(entry, _)| entry != *own)) {
-            offers.push((own.clone(), raw_message("share-figure-own").to_owned()));
+        if let Some(own) = chosen.filter(|own| offers.iter().all(|Labeled { value: entry, .. }| entry != *own)) {
+            offers.push(Labeled { value: own.clone(), label: raw_message("share-figure-own").to_owned() });
         }
-        let options = offers.iter().enumerate().map(|(position, (entry, label))| {
+        let options = offers.iter().enumerate().map(|(position, Labeled { value: entry, label })| {
             let is_taken = Some(entry) != chosen && entries.contains(entry);
             el("option")
                 .attr("value", position as u64)
@@ -130,7 +131,7 @@ impl FigureForm<'_> {
                 controls::input_value(&event).parse().ok().and_then(|position: usize| offers.get(position));
             let mut edited = figure.clone();
             let entries = list(&mut edited);
-            entries.splice(index..entries.len().min(index + 1), offer.map(|(entry, _)| entry.clone()));
+            entries.splice(index..entries.len().min(index + 1), offer.map(|Labeled { value: entry, .. }| entry.clone()));
             edited
         });
         // A browser keeps the selection of an element that is reused for another list.

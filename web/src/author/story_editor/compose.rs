@@ -1,5 +1,6 @@
 //! Combines a run with the usable parts of a draft into a valid story.
 
+use netsplit_lab::Nanos;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::text::{problem_sentence, translate};
 use netsplit_lab::scenario::lesson::Question;
@@ -139,8 +140,8 @@ fn or_default(text: &str, default: &str, max_chars: usize) -> String {
     }
 }
 
-/// Fills in the defaults. The replay's caption appears at `start` (ns), unless it has a time of its own.
-fn usable_ending(draft: &DraftEnding, run: &Scenario, start: u64, outcomes: [&str; 2]) -> DraftEnding {
+/// Fills in the defaults. The replay's caption appears at `start`, unless it has a time of its own.
+fn usable_ending(draft: &DraftEnding, run: &Scenario, start: Nanos, outcomes: [&str; 2]) -> DraftEnding {
     let replay = draft.active_replay().filter(|replay| replay.has_changes());
     let changes = replay.map(|replay| describe_changes(replay, run)).unwrap_or_default();
     let usable_replay = |replay: &Replay| {

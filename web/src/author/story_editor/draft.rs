@@ -1,5 +1,6 @@
 //! The author's texts and choices. A draft's JSON has the story fields of a scenario, and a few flags of its own.
 
+use netsplit_lab::Nanos;
 use netsplit_lab::scenario::lesson::Question;
 use netsplit_lab::scenario::record::{FieldVisitor, Record};
 use netsplit_lab::scenario::{Duration, Moment, Params, Scenario, from_value, to_value};
@@ -61,8 +62,8 @@ impl Draft {
         draft
     }
 
-    /// Flags everything from `time` on (ns), because the run has changed there.
-    pub fn mark_unchecked_from(&mut self, time: u64) {
+    /// Flags everything from `time` on, because the run has changed there.
+    pub fn mark_unchecked_from(&mut self, time: Nanos) {
         for moment in &mut self.moments {
             moment.is_unchecked |= moment.time().is_none_or(|at| at >= time);
         }
@@ -77,8 +78,8 @@ impl DraftMoment {
         Self { moment: Moment { at: Some(Duration(time)), ..Moment::default() }, ..Self::default() }
     }
 
-    /// The moment's time, if it is known (ns).
-    pub fn time(&self) -> Option<u64> {
+    /// The moment's time, if it is known.
+    pub fn time(&self) -> Option<Nanos> {
         self.moment.at.or(self.found_at).map(|time| time.0)
     }
 

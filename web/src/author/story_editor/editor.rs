@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::mem::replace;
 
-use netsplit_lab::Frame;
+use netsplit_lab::{Nanos, Frame};
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::run::branches::diff::earliest_difference;
 use netsplit_lab::scenario::record::{FieldVisitor, Record};
@@ -20,8 +20,8 @@ use crate::session::run::undo::HistoryStep;
 const MAX_UNDO_STEPS: usize = 200;
 /// The room in the tab's storage for the undo steps, and again for the redo steps.
 const MAX_STORED_BYTES: usize = 200_000;
-/// A moment stays this far from the end of the run, where the end card takes over (ns).
-const END_MARGIN: u64 = 1_000_000;
+/// A moment stays this far from the end of the run, where the end card takes over.
+const END_MARGIN: Nanos = 1_000_000;
 
 /// Consecutive edits of the same gesture are undone together.
 #[derive(Clone, Copy, PartialEq)]
@@ -166,18 +166,18 @@ impl Editor {
         if let Page::Moment(index) = self.page { self.draft.moments.get(index) } else { None }
     }
 
-    /// The time of the selected moment, if the run reaches it (ns).
-    pub fn selected_time(&self) -> Option<u64> {
+    /// The time of the selected moment, if the run reaches it.
+    pub fn selected_time(&self) -> Option<Nanos> {
         self.moment().filter(|it| !it.is_missed && !is_too_late(it, &self.composed.story))?.time()
     }
 
-    /// The time at which the story ends (ns).
-    pub fn end(&self) -> u64 {
+    /// The time at which the story ends.
+    pub fn end(&self) -> Nanos {
         self.composed.story.duration.0
     }
 
-    /// Returns the nearest time at which a moment can be (ns).
-    pub fn clamp(&self, time: u64) -> u64 {
+    /// Returns the nearest time at which a moment can be.
+    pub fn clamp(&self, time: Nanos) -> Nanos {
         self.end().saturating_sub(END_MARGIN).min(time)
     }
 

@@ -1,5 +1,6 @@
 //! Applies an [`Edit`] to a draft.
 
+use netsplit_lab::Nanos;
 use netsplit_lab::scenario::lesson::{Answer, Question};
 use netsplit_lab::scenario::{Duration, Params, limits};
 use serde_json::Value;
@@ -48,8 +49,8 @@ impl Draft {
         page
     }
 
-    /// Returns the index of the moment that occurs at `time` (ns).
-    pub fn moment_at(&self, time: u64) -> Option<usize> {
+    /// Returns the index of the moment that occurs at `time`.
+    pub fn moment_at(&self, time: Nanos) -> Option<usize> {
         self.moments.iter().rposition(|moment| !moment.is_missed && moment.time() == Some(time))
     }
 

@@ -1,5 +1,6 @@
 //! The story editor's messages.
 
+use netsplit_lab::Nanos;
 use netsplit_on_demand::part;
 use serde_json::Value;
 
@@ -55,11 +56,11 @@ pub enum Page {
 #[derive(Clone, Debug)]
 pub enum Edit {
     Type(Field, String),
-    /// Adds a moment at this time (ns).
-    AddMoment(u64),
+    /// Adds a moment at this time.
+    AddMoment(Nanos),
     MoveMoment(u64),
-    /// Ends the story at this time (ns), or else with its run.
-    EndAt(Option<u64>),
+    /// Ends the story at this time, or else with its run.
+    EndAt(Option<Nanos>),
     Delete,
     /// Records that the page still fits the changed run.
     Confirm,

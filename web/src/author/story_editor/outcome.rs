@@ -5,7 +5,7 @@ use netsplit_lab::check::client_impact::impact_after_warm_up;
 use netsplit_lab::i18n::labels::promise_outcome;
 use netsplit_lab::i18n::text::translate_count;
 use netsplit_lab::scenario::{Moment, Scenario};
-use netsplit_lab::teach::story::{Lookahead, MomentTime};
+use netsplit_lab::teach::story::{Reached, Lookahead, MomentTime};
 
 use super::compose::without_story;
 use crate::build::design::entry::design_guarantees;
@@ -68,7 +68,7 @@ impl Outcome {
         let Some(experiment) = &mut self.experiment else { return true };
         if let Some(lookahead) = self.lookahead.as_mut().filter(|it| it.reached().is_some()) {
             lookahead.advance(EVENTS_PER_SLICE);
-            let is_too_long = lookahead.reached().is_some_and(|(_, events)| events >= MAX_EVENTS);
+            let is_too_long = lookahead.reached().is_some_and(|Reached { events, .. }| events >= MAX_EVENTS);
             if is_too_long || !lookahead.moments().contains(&MomentTime::Ahead) {
                 lookahead.stop();
             }

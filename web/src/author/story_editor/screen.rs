@@ -2,6 +2,7 @@
 
 use std::mem::take;
 
+use netsplit_lab::Nanos;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::{Scenario, from_value, to_value};
 
@@ -53,10 +54,10 @@ pub struct EditorScreen {
     is_visible: bool,
     /// The run with all its branches and its undo history, for the way back to the workbench.
     workbench: Option<(Scenario, UndoHistory)>,
-    /// The cursor (ns) and the panels with which the author left the workbench.
-    workbench_view: Option<(u64, Drawer, Tab, Selection)>,
-    /// How far the author had played the run (ns).
-    frontier: u64,
+    /// The cursor and the panels with which the author left the workbench.
+    workbench_view: Option<(Nanos, Drawer, Tab, Selection)>,
+    /// How far the author had played the run.
+    frontier: Nanos,
 }
 
 pub fn new_screen() -> Box<dyn Screen> {
@@ -128,8 +129,8 @@ impl EditorScreen {
         (cx.focus.opener, cx.focus.pending_selector) = (None, Some(".play"));
     }
 
-    /// Makes the story the open run, paused at `cursor` (ns).
-    fn open_story(&mut self, cursor: u64, cx: &mut Context) {
+    /// Makes the story the open run, paused at `cursor`.
+    fn open_story(&mut self, cursor: Nanos, cx: &mut Context) {
         self.editor.is_open = open_paused(cx, self.editor.composed.story.clone());
         let Some(session) = cx.run.session.as_mut().filter(|_| self.editor.is_open) else {
             return show_open_error(cx);
@@ -210,8 +211,8 @@ impl EditorScreen {
         browser::SavedRun { history_id: steps_id(cx), link: String::new(), cursor: None, steps }.store();
     }
 
-    /// The time that the timeline has to include (ns).
-    fn reach(&self) -> u64 {
+    /// The time that the timeline has to include.
+    fn reach(&self) -> Nanos {
         let last =
             self.editor.draft.moments.iter().filter_map(DraftMoment::time).fold(self.frontier, u64::max);
         self.editor.draft.end_at.map_or(last, |end| end.0).min(self.editor.end())

@@ -1,5 +1,6 @@
 //! Finds the active faults that the map marks on its cards and wires.
 
+use netsplit_lab::present::frame::BadgeFrame;
 use netsplit_lab::run::design::Run;
 use netsplit_lab::scenario::design::{Category, Design};
 use netsplit_lab::{FaultType, Frame};
@@ -9,9 +10,9 @@ use super::kinds::category_of;
 
 /// Returns a node's faults as `(kind, amount)`. A partition counts for the nodes that are cut off from the users. If the
 /// users are alone on their side, it counts for all sides but the one with the most parts.
-pub(super) fn node_faults(frame: &Frame, run: &Run<'_>, design: &Design, node: u32) -> Vec<(String, String)> {
+pub(super) fn node_faults(frame: &Frame, run: &Run<'_>, design: &Design, node: u32) -> Vec<BadgeFrame> {
     let badges = frame.nodes.iter().filter(|other| other.id == node).flat_map(|node| &node.badges);
-    let mut faults: Vec<_> = badges.filter(|(kind, _)| FaultType::from_id(kind).is_some()).cloned().collect();
+    let mut faults: Vec<_> = badges.filter(|BadgeFrame { kind, .. }| FaultType::from_id(kind).is_some()).cloned().collect();
     let is_cut_off = frame.partitions.iter().any(|partition| {
         // Prefer a side that has both users and another part, then the one with the most parts, then the most nodes.
         let rank = |side: &&Vec<u32>| {
@@ -25,7 +26,7 @@ pub(super) fn node_faults(frame: &Frame, run: &Run<'_>, design: &Design, node: u
         partition.sides.iter().any(|side| side.contains(&node) && Some(side) != main_side)
     });
     if is_cut_off {
-        faults.push((FaultType::Partition.id().to_owned(), String::new()));
+        faults.push(BadgeFrame { kind: FaultType::Partition.id().to_owned(), amount: String::new() });
     }
     faults
 }

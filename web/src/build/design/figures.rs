@@ -2,7 +2,7 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::run::experiment::statistics::overall_latency;
+use netsplit_lab::run::experiment::statistics::{OperationCounts, overall_latency};
 
 use crate::ui::util::format;
 use crate::ui::widgets::dom::{El, el};
@@ -10,7 +10,7 @@ use crate::ui::widgets::dom::{El, el};
 /// Like the rest of the status line, the figures cover the last second, or the whole run once it has ended.
 pub(super) fn figures(experiment: &Experiment) -> El {
     let (span, goodput, p99, ok, failed) = if experiment.finished() {
-        let (ok, failed, _) = experiment.operation_counts();
+        let OperationCounts { ok, failed, .. } = experiment.operation_counts();
         let seconds =
             experiment.now().saturating_sub(experiment.document().workload.warm_up.0).max(1) as f64 / 1e9;
         ("run", ok as f64 / seconds, overall_latency(experiment).map(|latency| latency.p99), ok, failed)

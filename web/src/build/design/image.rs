@@ -3,7 +3,7 @@
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::export::poster;
 use netsplit_lab::stage::drawing::{Drawing, Paragraph};
-use netsplit_lab::stage::{Color, bold, point, rect};
+use netsplit_lab::stage::{Size, Color, bold, point, rect};
 
 use super::layout::MARGIN;
 use super::map::endpoints::Focus;
@@ -38,7 +38,7 @@ pub(super) fn save(editor: &Editor, cx: &mut Context, format: ExportFormat) {
 }
 
 /// Returns the headline, the whole map and its legend as an SVG document with its size.
-pub(super) fn draw(status: &Status, focus: Option<&Focus>, title: &str) -> (String, (f64, f64)) {
+pub(super) fn draw(status: &Status, focus: Option<&Focus>, title: &str) -> (String, Size) {
     let (mut diagram, mut drawing) = (Drawing::default(), Drawing::default());
     let (map_width, map_height) = map::draw_whole(&mut diagram, status, focus);
     let width = map_width.max(MIN_WIDTH);
@@ -50,11 +50,11 @@ pub(super) fn draw(status: &Status, focus: Option<&Focus>, title: &str) -> (Stri
     let height = legend_area.bottom() + MARGIN;
 
     let unit = (width / 16.0).max(height / 9.0).ceil();
-    let size = (16.0 * unit, 9.0 * unit);
-    let origin = point((size.0 - width) / 2.0, (size.1 - height) / 2.0);
+    let size = Size { width: 16.0 * unit, height: 9.0 * unit };
+    let origin = point((size.width - width) / 2.0, (size.height - height) / 2.0);
     let layers = [
         (origin, drawing.shapes().to_vec()),
-        (point((size.0 - map_width) / 2.0, origin.y + top), diagram.shapes().to_vec()),
+        (point((size.width - map_width) / 2.0, origin.y + top), diagram.shapes().to_vec()),
     ];
     (poster::document(size, title, &translate("build-diagram", &[]), &layers), size)
 }

@@ -2,6 +2,7 @@
 
 use std::cell::OnceCell;
 
+use netsplit_lab::present::frame::BadgeFrame;
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::catalog::ids::Mark;
 use netsplit_lab::i18n::text::{render_attribute, render_text, translate, translate_count};
@@ -58,7 +59,7 @@ pub struct NodeState {
     pub is_running: bool,
     pub is_leader: bool,
     /// The faults that affect it while it runs, as `(kind, amount)`, such as `("slow", "×8")`.
-    pub faults: Vec<(String, String)>,
+    pub faults: Vec<BadgeFrame>,
     /// Its pods, if it is a Kubernetes worker node.
     pub pods: Option<Vec<Process>>,
 }

@@ -4,7 +4,7 @@ use netsplit_lab::check::objectives::{Measurement, measure_all};
 use netsplit_lab::check::promises::check_declared;
 use netsplit_lab::i18n::labels::promise_outcome;
 use netsplit_lab::i18n::text::{lookup, raw_message, translate, translate_count};
-use netsplit_lab::present::design::part_evidence;
+use netsplit_lab::present::design::{EvidenceStep, part_evidence};
 use netsplit_lab::run::design::{CHARGED_ONCE, EXACTLY_ONCE};
 use netsplit_lab::teach::explanation::Question;
 use netsplit_lab::{CheckResult, Experiment, Grade};
@@ -142,7 +142,7 @@ pub(super) fn status_without_findings(experiment: &Experiment) -> Status {
 pub struct PartVerdict {
     pub result: CheckResult,
     /// The steps toward a violation, as `(time, sentence)`.
-    evidence: Vec<(u64, String)>,
+    evidence: Vec<EvidenceStep>,
 }
 
 /// Checks a part's own guarantees. One that has no name gets its statement as its title.
@@ -181,7 +181,7 @@ pub fn part_summary(verdicts: &[PartVerdict]) -> El {
 
 /// Renders each of a part's guarantees with its grade, and the evidence for a violation.
 pub fn part_verdicts(verdicts: &[PartVerdict]) -> El {
-    let step = |(time, sentence): &(u64, String)| {
+    let step = |EvidenceStep { time, sentence }: &EvidenceStep| {
         el("li").child(el("time").child(format::time(*time))).child(el("span").child(sentence))
     };
     let item = |PartVerdict { result, evidence }: &PartVerdict| {

@@ -1,6 +1,7 @@
 //! Shows how a sharded system distributes its keys: the load on each server, the share of keys that had to
 //! move, and the location of a key that the user enters.
 
+use netsplit_lab::present::frame::{MovedKeysFrame, FactFrame};
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::{KeyFrame, ShardingFrame};
@@ -38,7 +39,7 @@ pub fn key_distribution(run: &Run, settings: &ChartSettings, dispatch: &Callback
     let shard_map = (!sharding.ranges.is_empty()).then(|| {
         structures::range_strip(raw_message("sharding-ownership"), &sharding.ranges, hues_are_shards)
     });
-    let moved_keys = sharding.moved.map(|(measured, expected, with_modulo_hashing)| {
+    let moved_keys = sharding.moved.map(|MovedKeysFrame { share: measured, theory: expected, modulo: with_modulo_hashing }| {
         let bars = [
             Bar::new(raw_message("sharding-measured"), measured, MEASURED_HUE),
             Bar::new(raw_message("sharding-expected"), expected, NEUTRAL_HUE),
@@ -137,7 +138,7 @@ fn lookup_section(settings: &ChartSettings, location: Option<&KeyFrame>, dispatc
         let no_owner = || raw_message("sharding-no-owner").to_owned();
         let KeyFrame { hash: hashing_steps, next_owner: future_owner, route: routing_steps, .. } = key;
         fragment()
-            .children(hashing_steps.iter().map(|(label, value)| property_row(label, value)))
+            .children(hashing_steps.iter().map(|FactFrame { label, value }| property_row(label, value)))
             .child(property_row(raw_message("sharding-owner"), key.owner.clone().unwrap_or_else(no_owner)))
             .child(
                 (!key.replicas.is_empty())

@@ -1,5 +1,7 @@
 //! The user's settings for the Metrics tab.
 
+use netsplit_lab::Nanos;
+
 use crate::session::intent::FeatureMsg;
 
 /// A change to the [`ChartSettings`].
@@ -20,8 +22,8 @@ impl FeatureMsg for ChartMsg {}
 /// The time at which the user is reading the charts' values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Readout {
-    /// Simulated time (ns).
-    pub time: u64,
+    /// Simulated time.
+    pub time: Nanos,
     /// The chart whose values screen readers announce. Empty if the pointer set the readout.
     pub chart_id: String,
 }

@@ -12,7 +12,7 @@ use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::stage::chart::{Axes, Scale, TICK_FONT, linear_ticks, log_ticks};
 use netsplit_lab::stage::drawing::Drawing;
 use netsplit_lab::stage::{Align, Color, Rect, Stroke, point, rect};
-use netsplit_lab::{Chart, FaultBlock};
+use netsplit_lab::{ChartLine, Chart, FaultBlock};
 
 use super::window::{FaultSpan, PLOT_LEFT, PLOT_RIGHT, TimeWindow};
 use crate::ui::util::format;
@@ -325,7 +325,7 @@ fn styled_lines<'a>(
 ) -> Vec<Line<'a>> {
     let mut neutral_strokes = [Color::INK, Color::FAINT].map(|color| color.stroke(LINE_WIDTH)).into_iter();
     let mut lines = Vec::new();
-    for (index, (label, samples)) in chart.lines.iter().enumerate() {
+    for (index, ChartLine { label, values: samples }) in chart.lines.iter().enumerate() {
         let stroke = if colors == LineColors::ByRun {
             run_stroke(index)
         } else if chart.lines.len() > 3 {

@@ -1,6 +1,6 @@
 //! Assembles the charts of the Metrics tab, and the charts that compare two runs.
 
-use netsplit_lab::Chart;
+use netsplit_lab::{ChartLine, Chart};
 use netsplit_lab::i18n::text::{raw_message, translate};
 use yew::prelude::*;
 
@@ -95,7 +95,7 @@ pub fn comparison_chart(
     let window = whole_run_window(run);
     // The headings above the two stages already explain what A and B are.
     let lines =
-        chart.lines.iter().zip(["A", "B"]).map(|((_, samples), name)| (name.to_owned(), samples.clone()));
+        chart.lines.iter().zip(["A", "B"]).map(|(ChartLine { values: samples, .. }, name)| ChartLine { label: name.to_owned(), values: samples.clone() });
     let chart = Chart { lines: lines.collect(), ..chart.clone() };
     let drawing =
         TimeSeries::new(&chart, values, &window, plot_height, LineColors::ByRun).draw(&run.panels.faults);
@@ -154,7 +154,7 @@ fn interactive_chart(
 /// Lists the chart's samples in the window up to the playhead, newest first.
 fn value_table(chart: &Chart, window: &TimeWindow) -> El {
     let bucket_end = |bucket: usize| (bucket as u64 + 1) * chart.bucket;
-    let bucket_count = chart.lines.iter().map(|(_, samples)| samples.len()).max().unwrap_or(0);
+    let bucket_count = chart.lines.iter().map(|ChartLine { values: samples, .. }| samples.len()).max().unwrap_or(0);
     let visible_buckets = (0..bucket_count).rev().filter(|bucket| {
         let time = bucket_end(*bucket);
         time > window.from && time <= window.to.min(window.now)
@@ -166,12 +166,12 @@ fn value_table(chart: &Chart, window: &TimeWindow) -> El {
         };
         el("tr")
             .child(el("th").attr("scope", "row").child(format::time(bucket_end(bucket))))
-            .children(chart.lines.iter().map(|(_, samples)| cell(samples)))
+            .children(chart.lines.iter().map(|ChartLine { values: samples, .. }| cell(samples)))
     };
     let column_header = |label: &str| el("th").attr("scope", "col").child(label.to_owned());
     let header = el("tr")
         .child(column_header(raw_message("label-until")))
-        .children(chart.lines.iter().map(|(label, _)| column_header(label)));
+        .children(chart.lines.iter().map(|ChartLine { label, .. }| column_header(label)));
     let unit_suffix = if chart.unit.is_empty() { String::new() } else { format!(", {}", chart.unit) };
     let table = el("table")
         .child(el("caption").class("sr").child(format!("{}{unit_suffix}", chart.label)))

@@ -1,6 +1,6 @@
 //! The time window that all charts share, and its mapping to x coordinates.
 
-use netsplit_lab::{FaultBlock, small};
+use netsplit_lab::{Nanos, FaultBlock, small};
 
 // The edges of the plot area, in a drawing that is 344 units wide.
 pub const PLOT_LEFT: f64 = 48.0;
@@ -9,16 +9,16 @@ pub const PLOT_RIGHT: f64 = 326.0;
 /// At most this many faults are shaded.
 const MAX_FAULTS: usize = 60;
 
-/// The range of time that the charts show, and the points of interest in it. All times are in ns.
+/// The range of time that the charts show, and the points of interest in it.
 pub struct TimeWindow {
-    pub from: u64,
-    pub to: u64,
+    pub from: Nanos,
+    pub to: Nanos,
     /// The time of the playhead.
-    pub now: u64,
+    pub now: Nanos,
     /// The time of the readout, the line at which the user is reading values, if there is one.
-    pub readout_time: Option<u64>,
+    pub readout_time: Option<Nanos>,
     /// The end of the warm-up. The metrics exclude operations that started earlier.
-    pub warm_up: u64,
+    pub warm_up: Nanos,
 }
 
 /// A stretch of the x axis during which at least one fault is active.

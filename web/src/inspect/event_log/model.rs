@@ -5,8 +5,8 @@
 //! when the filters change. The *cursor* is the run's current position, which the timeline shows as the
 //! playhead. The list follows it until the user scrolls away.
 
-use netsplit_lab::present::event_log::{FilteredLog, LogFilter, LogKind};
-use netsplit_lab::{Experiment, LogEntry};
+use netsplit_lab::present::event_log::{LogRow, FilteredLog, LogFilter, LogKind};
+use netsplit_lab::{Nanos, Experiment, LogEntry};
 
 use crate::session::intent::FeatureMsg;
 
@@ -108,8 +108,8 @@ pub enum EventLogMsg {
     MoveSelection(i64),
     /// Pauses the run at the selected entry.
     GoToSelected,
-    /// Selects an entry and pauses the run at its `time` (ns).
-    GoToEntry { time: u64, event: u64, node: Option<u32>, line: u64 },
+    /// Selects an entry and pauses the run at its `time`.
+    GoToEntry { time: Nanos, event: u64, node: Option<u32>, line: u64 },
     /// Scrolls back to the run's cursor and resumes following it.
     FollowCursor,
 }
@@ -131,7 +131,7 @@ pub struct EventLog {
     /// The combination of the kind, text and node filters.
     pub filter: LogFilter,
     /// The built rows, each as a line number and its entry.
-    pub rows: Vec<(u64, LogEntry)>,
+    pub rows: Vec<LogRow>,
     /// The index of the first built row in the whole list.
     pub first_row: usize,
     /// The number of entries that match the filters.
@@ -281,7 +281,7 @@ impl EventLog {
             }
             None => self.future_rows.min(last_row),
         };
-        self.selected_line = self.matches.rows(experiment, row, 1).first().map(|(line, _)| *line);
+        self.selected_line = self.matches.rows(experiment, row, 1).first().map(|LogRow { line, .. }| *line);
         self.scroll_into_view(row);
         self.build_rows(experiment);
     }
@@ -289,7 +289,7 @@ impl EventLog {
     /// Returns the selected entry, if it matches the filters.
     pub fn selected_entry(&self, experiment: &Experiment) -> Option<LogEntry> {
         let row = self.matches.position_of(self.selected_line?)?;
-        self.matches.rows(experiment, row, 1).pop().map(|(_, entry)| entry)
+        self.matches.rows(experiment, row, 1).pop().map(|LogRow { entry, .. }| entry)
     }
 
     /// Selects the entry for `event` and scrolls to it, if the list has one.
@@ -353,7 +353,7 @@ mod tests {
             log.on_scroll(&experiment, Viewport { top, height: 600.0 }, ScrollSource::User);
             let (from, to) = ((top / ROW_HEIGHT) as usize, ((top + 600.0) / ROW_HEIGHT) as usize);
             for row in from..to.min(log.total_rows) {
-                let (_, entry) = &log.rows[row - log.first_row];
+                let LogRow { entry, .. } = &log.rows[row - log.first_row];
                 visited_entries.push(entry.clone());
             }
             top += 600.0;
@@ -368,7 +368,7 @@ mod tests {
         log.refresh(&experiment);
         assert!(log.future_rows > 1_000);
         let row = log.future_rows - log.first_row;
-        assert!(log.rows[row].1.time <= 100_000_000_000 && log.rows[row - 1].1.time > 100_000_000_000);
+        assert!(log.rows[row].entry.time <= 100_000_000_000 && log.rows[row - 1].entry.time > 100_000_000_000);
         assert_eq!(log.pending_scroll, Some((log.future_rows - VISIBLE_FUTURE_ROWS) as f64 * ROW_HEIGHT));
     }
 
@@ -421,7 +421,7 @@ mod tests {
         log.choose_default_filter(&[9, 1, 0, 0, 0, 0]);
         log.refresh(&experiment);
         assert!(
-            log.kind_filter == KindFilter::Notable && log.rows.iter().all(|(_, entry)| is_notable(entry))
+            log.kind_filter == KindFilter::Notable && log.rows.iter().all(|LogRow { entry, .. }| is_notable(entry))
         );
         log.update(EventLogMsg::SetKindFilter(KindFilter::All), &experiment);
         log.choose_default_filter(&[9, 1, 0, 0, 0, 0]);
@@ -434,7 +434,7 @@ mod tests {
         let mut log = EventLog::default();
         assert_eq!(log.update(EventLogMsg::SetKindFilter(KindFilter::Notable), &experiment), None);
         log.refresh(&experiment);
-        assert!(log.rows.iter().all(|(_, entry)| is_notable(entry)));
+        assert!(log.rows.iter().all(|LogRow { entry, .. }| is_notable(entry)));
         log.update(EventLogMsg::MoveSelection(1), &experiment);
         let newest = log.selected_entry(&experiment).expect("an entry is selected");
         let Some(EventLogMsg::GoToEntry { time, event, node, .. }) =

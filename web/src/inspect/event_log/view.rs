@@ -6,7 +6,7 @@
 
 use netsplit_lab::check::failures;
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::present::event_log::{FilteredLog, LogKind};
+use netsplit_lab::present::event_log::{LogRow, FilteredLog, LogKind};
 use netsplit_lab::{LogEntry, NodeFrame};
 use yew::prelude::*;
 
@@ -98,7 +98,7 @@ fn node_filter(run: &Run, log: &EventLog, dispatch: &Callback<Intent>) -> El {
 
 /// If the selected entry is a failed request, offers to explain it.
 fn failure_button(run: &Run, log: &EventLog, dispatch: &Callback<Intent>) -> Option<El> {
-    let (_, entry) = log.rows.iter().find(|(line, _)| log.selected_line == Some(*line))?;
+    let LogRow { entry, .. } = log.rows.iter().find(|LogRow { line, .. }| log.selected_line == Some(*line))?;
     let experiment = run.session.as_ref()?.experiment();
     if run.panels.now != entry.time
         || failures::last_failure_of(experiment, run.node_id(&entry.node)?) != Some(entry.time)
@@ -121,8 +121,8 @@ fn entry_list(run: &Run, log: &EventLog, refs: &Refs, dispatch: &Callback<Intent
         rows_below as f64 * ROW_HEIGHT
     );
     // `aria-activedescendant` may only name a row that is in the DOM.
-    let active_line = log.selected_line.filter(|selected| log.rows.iter().any(|(line, _)| line == selected));
-    let rows = log.rows.iter().zip(log.first_row..).map(|((line, entry), row_index)| {
+    let active_line = log.selected_line.filter(|selected| log.rows.iter().any(|LogRow { line, .. }| line == selected));
+    let rows = log.rows.iter().zip(log.first_row..).map(|(LogRow { line, entry }, row_index)| {
         row(run, log, dispatch, entry, *line, row_index)
             .attr("aria-posinset", (row_index + 1) as u64)
             .attr("aria-setsize", log.total_rows as u64)

@@ -5,8 +5,9 @@
 
 use std::cmp::Ordering;
 
+use netsplit_lab::present::frame::{TimerFrame, WritesFrame};
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
-use netsplit_lab::{Incarnation, NodeInternals};
+use netsplit_lab::{Nanos, Incarnation, NodeInternals};
 
 use super::view::{property_row, section_title};
 use crate::ui::util::format;
@@ -36,7 +37,7 @@ pub fn timers(internals: &NodeInternals) -> Option<El> {
     if internals.timers.is_empty() {
         return None;
     }
-    let timer_row = |(label, remaining, total): &(String, u64, u64)| {
+    let timer_row = |TimerFrame { label, remaining, total }: &TimerFrame| {
         let name = format::sentence_case(label);
         let bar = el("progress").attr("max", total.to_string()).attr("value", remaining.to_string());
         let args = [("left", format::duration(*remaining)), ("whole", format::duration(*total))];
@@ -52,7 +53,7 @@ pub fn timers(internals: &NodeInternals) -> Option<El> {
 
 /// Renders the latest writes as two rows of cells, for memory and for disk. The newest write is on the right.
 pub fn disk(internals: &NodeInternals) -> Option<El> {
-    let (total_writes, unsynced_writes) = internals.writes;
+    let WritesFrame { total: total_writes, unsynced: unsynced_writes } = internals.writes;
     if total_writes == 0 {
         return None;
     }
@@ -82,8 +83,8 @@ pub fn disk(internals: &NodeInternals) -> Option<El> {
     Some(section)
 }
 
-/// Compares the node's clock with the true time `now` (ns).
-pub fn clock(internals: &NodeInternals, now: u64) -> El {
+/// Compares the node's clock with the true time `now`.
+pub fn clock(internals: &NodeInternals, now: Nanos) -> El {
     let offset_ns = internals.clock as f64 - now as f64;
     let args = [("time", format::duration(offset_ns.abs() as u64))];
     let summary = match internals.clock.cmp(&now) {

@@ -3,6 +3,7 @@
 //! A *fact* is a labeled value that a node reports, such as its term. Its *caption* is the second line of
 //! text inside the node on the stage.
 
+use netsplit_lab::present::frame::FactFrame;
 use netsplit_lab::NodeFrame;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::node_diff::{FieldChange, NodeDiff};
@@ -48,7 +49,7 @@ fn change_row(change: &FieldChange) -> El {
 
 /// Describes the event, and lists the changes that [`fact_row`] does not already show.
 pub fn section(diff: &NodeDiff, node: &NodeFrame, now: u64) -> El {
-    let has_no_fact_row = |change: &&FieldChange| !node.facts.iter().any(|(label, _)| *label == change.label);
+    let has_no_fact_row = |change: &&FieldChange| !node.facts.iter().any(|FactFrame { label, .. }| *label == change.label);
     let age = if diff.time == now {
         raw_message("changed-now").to_owned()
     } else {

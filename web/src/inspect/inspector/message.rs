@@ -2,7 +2,7 @@
 
 use netsplit_lab::MessageFrame;
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::present::code::message_body;
+use netsplit_lab::present::code::{BodyField, message_body};
 use netsplit_lab::scenario::Target;
 use yew::prelude::*;
 
@@ -75,7 +75,7 @@ pub fn view(run: &Run, dispatch: &Callback<Intent>, message: &MessageFrame) -> E
     let body = fields.filter(|fields| !fields.is_empty()).map(|fields| {
         el("section")
             .child(el("h3").child(raw_message("code-message-body")))
-            .children(fields.into_iter().map(|(name, value)| property_row(name, value)))
+            .children(fields.into_iter().map(|BodyField { name, json: value }| property_row(name, value)))
     });
     el("div").class("ins").child(section).child(body)
 }

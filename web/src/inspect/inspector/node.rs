@@ -5,7 +5,7 @@
 
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
-use netsplit_lab::present::frame::NodeStatus;
+use netsplit_lab::present::frame::{CellFrame, QueueFrame, BadgeFrame, TableRowFrame, TreeFrame, FactFrame, StripFrame, TableFrame, NodeStatus};
 use netsplit_lab::scenario::Target;
 use netsplit_lab::{NodeFrame, capabilities_of};
 use yew::prelude::*;
@@ -50,7 +50,7 @@ pub fn view(run: &Run, ui: &Ui, dispatch: &Callback<Intent>, node: &NodeFrame) -
             } else {
                 raw_message("field-state")
             }))
-            .children(node.facts.iter().map(|(label, value)| last_change::fact_row(diff, label, value)))
+            .children(node.facts.iter().map(|FactFrame { label, value }| last_change::fact_row(diff, label, value)))
     };
     let machine_sections = node.internals.as_deref().map(|machine| {
         fragment()
@@ -59,14 +59,14 @@ pub fn view(run: &Run, ui: &Ui, dispatch: &Callback<Intent>, node: &NodeFrame) -
             .child(internals::clock(machine, run.frame.time))
             .child(internals::incarnations(machine, run.frame.time))
     });
-    let table_row = |(label, value, hue): &(String, String, u32)| {
+    let table_row = |TableRowFrame { label, value, hue }: &TableRowFrame| {
         el("div").class("kv").child(el("span").child(label)).child(value_with_swatch(
             value,
             *hue,
             hues_are_shards,
         ))
     };
-    let tables = node.tables.iter().map(|(title, rows)| {
+    let tables = node.tables.iter().map(|TableFrame { title, rows }| {
         el("section")
             .child(el("h3").child(format::sentence_case(title)))
             .children(rows.iter().take(MAX_ROWS).map(table_row))
@@ -83,9 +83,9 @@ pub fn view(run: &Run, ui: &Ui, dispatch: &Callback<Intent>, node: &NodeFrame) -
         .child((!node.cells.is_empty()).then(|| log_section(node, hues_are_shards)))
         .child(upper_machine_sections)
         .children(
-            node.strips.iter().map(|(name, ranges)| structures::range_strip(name, ranges, hues_are_shards)),
+            node.strips.iter().map(|StripFrame { title: name, ranges }| structures::range_strip(name, ranges, hues_are_shards)),
         )
-        .children(node.trees.iter().map(|(name, rows)| structures::tree(name, rows, hues_are_shards)))
+        .children(node.trees.iter().map(|TreeFrame { title: name, rows }| structures::tree(name, rows, hues_are_shards)))
         .children(tables)
         .child(lower_machine_sections)
 }
@@ -107,7 +107,7 @@ fn summary(run: &Run, ui: &Ui, dispatch: &Callback<Intent>, node: &NodeFrame) ->
     let caption_label =
         if is_crashed(node) { raw_message("node-on-disk") } else { raw_message("node-caption") };
     // A badge is either an active fault or something that the system itself reports.
-    let badge_row = |(kind, amount): &(String, String)| {
+    let badge_row = |BadgeFrame { kind, amount }: &BadgeFrame| {
         let label =
             run.catalog.fault(kind).map_or_else(|| format::sentence_case(kind), |decl| decl.label.clone());
         property_row(
@@ -115,7 +115,7 @@ fn summary(run: &Run, ui: &Ui, dispatch: &Callback<Intent>, node: &NodeFrame) ->
             if amount.is_empty() { raw_message("fault-active").to_owned() } else { amount.clone() },
         )
     };
-    let queue_rows = |(in_service, waiting, limit): (u32, u32, u32)| {
+    let queue_rows = |QueueFrame { in_service, waiting, limit }| {
         // A limit of 0 means that the queue is unbounded.
         let queue_length = if limit > 0 {
             translate("label-of", &[("number", waiting.to_string()), ("all", limit.to_string())])
@@ -164,7 +164,7 @@ fn summary(run: &Run, ui: &Ui, dispatch: &Callback<Intent>, node: &NodeFrame) ->
 
 /// Renders the node's log as cells: solid if the entry is committed, dashed otherwise.
 fn log_section(node: &NodeFrame, hues_are_shards: bool) -> El {
-    let cell = |(label, hue, is_committed): &(String, u32, bool)| {
+    let cell = |CellFrame { label, hue, is_committed }: &CellFrame| {
         let modifier = if *is_committed { "" } else { " open" };
         el("i").class(format!("{}{modifier}", theme::hue_class(*hue, hues_are_shards))).child(label)
     };

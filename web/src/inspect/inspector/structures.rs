@@ -2,6 +2,8 @@
 //!
 //! A *hue* is a number that selects a color. It identifies a shard if `hues_are_shards`, or else a term.
 
+use netsplit_lab::present::frame::{TreeRowFrame, RangeFrame};
+
 use super::view::section_title;
 use crate::ui::util::format;
 use crate::ui::widgets::dom::{El, el};
@@ -17,17 +19,12 @@ pub(super) const MAX_ROWS: usize = 200;
 /// Deeper rows of a tree are indented no further.
 const MAX_INDENT_LEVEL: u8 = 5;
 
-/// A range of keys as frames store it: label, relative size, hue, and whether it is drawn solid.
-type KeyRange = (String, u32, u32, bool);
-/// A row of a tree as frames store it: depth, label, value and hue.
-type TreeRow = (u8, String, String, u32);
-
 /// Draws `ranges` side by side in key order, each with a width proportional to its size.
-pub fn range_strip(name: &str, ranges: &[KeyRange], hues_are_shards: bool) -> El {
-    let total_size = ranges.iter().map(|(_, size, ..)| f64::from(*size)).sum::<f64>().max(1.0);
+pub fn range_strip(name: &str, ranges: &[RangeFrame], hues_are_shards: bool) -> El {
+    let total_size = ranges.iter().map(|RangeFrame { width: size, .. }| f64::from(*size)).sum::<f64>().max(1.0);
     let mut x = 0.0;
     let mut shapes = Vec::new();
-    for (label, size, hue, is_solid) in ranges {
+    for RangeFrame { label, width: size, hue, is_stable: is_solid } in ranges {
         let width = f64::from(*size) / total_size * STRIP_WIDTH;
         let modifier = if *is_solid { "" } else { " open" };
         let rect = el("rect")
@@ -53,9 +50,9 @@ pub fn range_strip(name: &str, ranges: &[KeyRange], hues_are_shards: bool) -> El
 }
 
 /// Sums the ranges that have the same label, for screen readers: "n1 50 %, n2 30 %, n3 20 %".
-fn describe_shares(ranges: &[KeyRange], total_size: f64) -> String {
+fn describe_shares(ranges: &[RangeFrame], total_size: f64) -> String {
     let mut shares: Vec<(&str, f64)> = Vec::new();
-    for (label, size, ..) in ranges {
+    for RangeFrame { label, width: size, .. } in ranges {
         let share = f64::from(*size) / total_size * 100.0;
         match shares.iter_mut().find(|(owner, _)| owner == label) {
             Some((_, sum)) => *sum += share,
@@ -66,8 +63,8 @@ fn describe_shares(ranges: &[KeyRange], total_size: f64) -> String {
 }
 
 /// Renders a tree as an indented list. `rows` must be in pre-order, with each row before its children.
-pub fn tree(name: &str, rows: &[TreeRow], hues_are_shards: bool) -> El {
-    let row = |(depth, label, value, hue): &TreeRow| {
+pub fn tree(name: &str, rows: &[TreeRowFrame], hues_are_shards: bool) -> El {
+    let row = |TreeRowFrame { depth, label, value, hue }: &TreeRowFrame| {
         el("li")
             .class(format!("level{}", (*depth).min(MAX_INDENT_LEVEL)))
             .attr("aria-level", (depth + 1).to_string())
@@ -94,7 +91,7 @@ mod tests {
 
     #[test]
     fn ranges_are_summed_per_owner() {
-        let range = |label: &str, size: u32| (label.to_owned(), size, 1, true);
+        let range = |label: &str, size: u32| RangeFrame { label: label.to_owned(), width: size, hue: 1, is_stable: true };
         let ranges = [range("n1", 10), range("n2", 30), range("n1", 40), range("n3", 20)];
         assert_eq!(describe_shares(&ranges, 100.0), "n1 50 %, n2 30 %, n3 20 %");
     }

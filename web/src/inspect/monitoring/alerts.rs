@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use netsplit_lab::Nanos;
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::present::monitoring::{AlertPeriod, Dashboard};
 use netsplit_lab::scenario::monitoring::Monitoring;
 use netsplit_lab::small::sort_by_key;
 
-/// An alert that reaches Alertmanager within this time is shown as delivered at once (ns).
-const PROMPT_DELIVERY: u64 = 100_000_000;
+/// An alert that reaches Alertmanager within this time is shown as delivered at once.
+const PROMPT_DELIVERY: Nanos = 100_000_000;
 
 /// The state of an alert. A rule is in the most advanced phase of any of its alerts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,12 +37,12 @@ impl Phase {
     }
 }
 
-/// A phase with its start and end (ns).
+/// A phase with its start and end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
     pub phase: Phase,
-    pub from: u64,
-    pub to: u64,
+    pub from: Nanos,
+    pub to: Nanos,
 }
 
 /// The history of a rule's alerts up to the cursor.

@@ -111,7 +111,7 @@ mod tests {
             let source = monitoring::dashboard(&experiment).expect("a monitored run");
             let lines = source.query_range(&query, END, END, END).expect("a valid query");
             let highest = lines.iter().map(|line| line.points[0].1).fold(0.0, f64::max);
-            let true_rate = experiment.operation_counts().0 as f64 / 8.0;
+            let true_rate = experiment.operation_counts().ok as f64 / 8.0;
             assert!((highest / true_rate - 1.0).abs() < 0.2, "{algorithm}: {highest} for {true_rate}");
         }
     }

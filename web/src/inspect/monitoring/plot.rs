@@ -1,5 +1,6 @@
 //! The data in the chart: the query's result and the true series.
 
+use netsplit_lab::Nanos;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::monitoring::{Dashboard, Line, explain_query_error};
 use netsplit_lab::scenario::monitoring::Panel;
@@ -9,12 +10,12 @@ use crate::ui::util::format;
 /// The most points per series. With a small step, the chart shows only the end of a long run.
 const MAX_POINTS: u64 = 600;
 
-/// Evenly spaced times (ns). Both ends are multiples of the step, so the points stay put during playback.
+/// Evenly spaced times. Both ends are multiples of the step, so the points stay put during playback.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Sampling {
-    pub from: u64,
-    pub to: u64,
-    pub step: u64,
+    pub from: Nanos,
+    pub to: Nanos,
+    pub step: Nanos,
 }
 
 impl Sampling {
@@ -76,13 +77,13 @@ pub struct Plot {
     pub hint: Option<String>,
     /// The translated reason why the query failed.
     pub error: Option<String>,
-    /// The value of `$__rate_interval` (ns).
-    pub rate_interval: u64,
+    /// The value of `$__rate_interval`.
+    pub rate_interval: Nanos,
     pub truth_sampling: Sampling,
     /// Its last point is at the cursor and covers the last second, unless the series comes from the system's board.
     pub truth: Vec<(u64, f64)>,
-    /// The time of the cursor (ns).
-    now: u64,
+    /// The time of the cursor.
+    now: Nanos,
     pub unit: Unit,
 }
 

@@ -1,6 +1,6 @@
 //! The user's choices for a search: the guarantee, the faults, the starting point and the number of runs.
 
-use netsplit_lab::Experiment;
+use netsplit_lab::{Nanos, Experiment};
 use netsplit_lab::batch::search::{self, DEFAULT_RUNS, Goal, Interleavings, Query};
 use netsplit_lab::i18n::labels;
 use netsplit_lab::i18n::text::{lookup, translate};
@@ -56,8 +56,8 @@ pub struct SearchForm {
     /// The index of the selected target. `None` selects everything that the system guarantees.
     pub selected: Option<usize>,
     pub faults: Vec<FaultChoice>,
-    /// The cursor's time (ns), unless the cursor is at the start or the end of the run.
-    pub now: Option<u64>,
+    /// The cursor's time, unless the cursor is at the start or the end of the run.
+    pub now: Option<Nanos>,
     /// Whether to keep the run up to `now`.
     pub starts_now: bool,
     pub run_limit: u64,

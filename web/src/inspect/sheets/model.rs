@@ -5,14 +5,14 @@
 
 use std::rc::Rc;
 
-use netsplit_lab::{CapAnalysis, CheckResult, Measurement, WitnessContext};
+use netsplit_lab::run::marks::EventMark;
+use netsplit_lab::{Nanos, CapAnalysis, CheckResult, Measurement, WitnessContext};
 use netsplit_on_demand::part;
 
 use crate::session::intent::FeatureMsg;
 use crate::session::intent::overlay::Sheet;
 use crate::session::loading::systems::for_scenario;
 use crate::session::simulation::Session;
-use crate::session::simulation::panels::EventMark;
 
 /// The number of events that the CAP analysis simulates before it checks its time budget again.
 const EVENTS_PER_SLICE: u64 = 400;
@@ -28,10 +28,10 @@ pub enum SheetMsg {
     Open(Option<Sheet>),
     /// Selects a consistency model by id in the witness sheet.
     SelectModel(String),
-    /// Pauses at a consistency violation (`time` is in ns) and selects it.
-    GoToViolation { index: usize, time: u64 },
-    /// Pauses at an invariant violation (`time` is in ns) and selects it.
-    GoToInvariantViolation { index: usize, time: u64 },
+    /// Pauses at a consistency violation (`time` is) and selects it.
+    GoToViolation { index: usize, time: Nanos },
+    /// Pauses at an invariant violation (`time` is) and selects it.
+    GoToInvariantViolation { index: usize, time: Nanos },
 }
 
 impl FeatureMsg for SheetMsg {

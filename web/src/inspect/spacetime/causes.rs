@@ -10,7 +10,7 @@ use netsplit_lab::StringId;
 use netsplit_lab::catalog::ids::{EventKind, IntervalStyle};
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::present::causality::{CausalPast, CausalStep};
-use netsplit_lab::present::spacetime::Lane;
+use netsplit_lab::present::spacetime::{VectorEntry, ClockSample, Lane};
 use yew::prelude::*;
 
 use super::model::{Diagram, DiagramMsg};
@@ -160,7 +160,7 @@ fn clock_list(diagram: &Diagram, step: &CausalStep) -> Option<El> {
     let name_of =
         |node: u32| find_lane(diagram, node).map_or(raw_message("why-faults"), |lane| lane.name.as_str());
     let vector: Vec<String> =
-        logical_time.vector.iter().map(|(node, count)| format!("{} {count}", name_of(*node))).collect();
+        logical_time.vector.iter().map(|VectorEntry { node, events: count }| format!("{} {count}", name_of(*node))).collect();
     let lane = find_lane(diagram, step.node);
     let local_time = match lane.and_then(|lane| local_time(lane, step.time)) {
         Some(time) => format::time(time),
@@ -181,10 +181,10 @@ fn clock_list(diagram: &Diagram, step: &CausalStep) -> Option<El> {
 /// Returns what a node's own clock showed at `time`, interpolating between the lane's samples. Returns
 /// `None` before the first sample and after the last.
 fn local_time(lane: &Lane, time: u64) -> Option<u64> {
-    let next_index = lane.clock.partition_point(|(sample_time, _)| *sample_time <= time);
-    let &(start_time, start_reading) = lane.clock.get(next_index.checked_sub(1)?)?;
+    let next_index = lane.clock.partition_point(|ClockSample { time: sample_time, .. }| *sample_time <= time);
+    let &ClockSample { time: start_time, reading: start_reading } = lane.clock.get(next_index.checked_sub(1)?)?;
     match lane.clock.get(next_index) {
-        Some(&(end_time, end_reading)) if end_time > start_time => {
+        Some(&ClockSample { time: end_time, reading: end_reading }) if end_time > start_time => {
             let fraction = (time - start_time) as f64 / (end_time - start_time) as f64;
             Some((start_reading as f64 + (end_reading as f64 - start_reading as f64) * fraction) as u64)
         }

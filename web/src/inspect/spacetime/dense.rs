@@ -6,12 +6,14 @@
 //! With a selected event, the diagram is drawn in two *passes*: first the unrelated events, faded, and then
 //! the event's causal past. Each pass has its own image.
 
+use netsplit_lab::present::spacetime::ArrowPath;
+use netsplit_lab::NO_NODE;
 use netsplit_lab::present::spacetime::drawing::Emphasis;
 use netsplit_raster::{Color, Raster};
 use wasm_bindgen::{Clamped, JsCast};
 use web_sys::{HtmlCanvasElement, ImageData};
 
-use super::model::{Diagram, DiagramVersion, NO_NODE, TimeWindow};
+use super::model::{Diagram, DiagramVersion, TimeWindow};
 use super::render::Painter;
 use crate::ui::browser;
 
@@ -147,7 +149,7 @@ impl Layer {
                 if !painter.includes_arrow(pass, arrow) {
                     continue;
                 }
-                let (points, _) = projection.arrow_path(arrow);
+                let ArrowPath { points, .. } = projection.arrow_path(arrow);
                 let points: Vec<_> = points.iter().map(|at| to_device((at.x, at.y), pixel_ratio)).collect();
                 let kind_color = kind_colors.get(usize::from(arrow.kind)).copied();
                 let color = kind_color.filter(|_| !arrow.lost).unwrap_or(theme.text_faint_rgb);

@@ -4,10 +4,9 @@
 //! gossip and the timers that do nothing else.
 
 use netsplit_lab::catalog::ids::EventKind;
-use netsplit_lab::i18n::labels::is_periodic;
 use netsplit_lab::present::causality::CausalStep;
 use netsplit_lab::present::spacetime::{MessageArrow, SpaceTime};
-use netsplit_lab::{Experiment, small};
+use netsplit_lab::{Nanos, NO_EVENT, Experiment, small};
 
 /// The part of a diagram that is drawn.
 pub struct Focus {
@@ -33,7 +32,7 @@ impl Focus {
     pub fn without_background(data: &SpaceTime, experiment: &Experiment) -> Option<Self> {
         let kinds = (0..=u8::MAX).zip(experiment.instance().algorithm().messages);
         let hidden_kinds: Vec<u8> =
-            kinds.filter(|(_, kind)| is_periodic(kind)).map(|(index, _)| index).collect();
+            kinds.filter(|(_, kind)| kind.is_heartbeat).map(|(index, _)| index).collect();
         let is_background = |arrow: &&MessageArrow| hidden_kinds.contains(&arrow.kind);
         let mut heartbeats: Vec<&MessageArrow> = data.arrows.iter().filter(is_background).collect();
         small::sort_by_key(&mut heartbeats, |arrow| arrow.event);
@@ -52,15 +51,15 @@ impl Focus {
     }
 
     pub fn has_arrow(&self, arrow: &MessageArrow) -> bool {
-        let arrives = arrow.event > 0 && self.has_event(arrow.event);
+        let arrives = arrow.event != NO_EVENT && self.has_event(arrow.event);
         (arrives || self.has_event(arrow.cause) || self.sends.contains(&(arrow.from, arrow.sent)))
             && !self.hidden_kinds.contains(&arrow.kind)
     }
 }
 
-/// Returns the time (ns) at which the exchange that ends a causal chain began. That is the previous timer at the same node
+/// Returns the time at which the exchange that ends a causal chain began. That is the previous timer at the same node
 /// or, without one, the last timer but one, because a node may have waited in the middle of the exchange.
-pub fn exchange_start(chain: &[CausalStep]) -> Option<u64> {
+pub fn exchange_start(chain: &[CausalStep]) -> Option<Nanos> {
     let (last, earlier) = chain.split_last()?;
     let is_earlier_timer =
         |step: &&CausalStep| step.event_kind() == Some(EventKind::Timer) && step.time < last.time;

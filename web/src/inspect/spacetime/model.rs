@@ -25,8 +25,6 @@ pub(super) const MAX_WINDOW_NS: u64 = 120_000_000_000;
 pub(super) const CURSOR_FRACTION: f64 = 0.72;
 pub(super) const ZOOM_STEP_FACTOR: f64 = 1.5;
 
-/// The node id of events that have no lane, such as faults.
-pub const NO_NODE: u32 = u32::MAX;
 
 /// A user action in the diagram. An `anchor` is the fraction of the width that stays fixed while zooming.
 #[derive(Clone, Debug, PartialEq)]

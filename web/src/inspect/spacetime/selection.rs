@@ -1,11 +1,11 @@
 //! The diagram's selected event: its causes and effects, and the ways to move to another one.
 
-use netsplit_lab::Experiment;
+use netsplit_lab::{NO_NODE, NO_EVENT, Experiment};
 use netsplit_lab::present::causality::{self, CausalStep};
 use netsplit_lab::present::spacetime::{EventDot, MessageArrow};
 
 use super::focus::{Focus, exchange_start};
-use super::model::{CURSOR_FRACTION, Diagram, MAX_WINDOW_NS, MIN_WINDOW_NS, NO_NODE};
+use super::model::{CURSOR_FRACTION, Diagram, MAX_WINDOW_NS, MIN_WINDOW_NS};
 
 /// The distance by which a click may miss an event, in CSS pixels.
 const HIT_TOLERANCE: f64 = 14.0;
@@ -82,7 +82,7 @@ impl Diagram {
         // "Show earlier causes" brings back the steps before that exchange.
         if let Some((past, start)) = self.causal_past.as_mut().zip(exchange_start(&chain)) {
             past.chain.retain(|step| step.time >= start);
-            past.older = past.chain.first().map_or(0, |step| step.cause);
+            past.older = past.chain.first().map_or(NO_EVENT, |step| step.cause);
         }
         self.refocus(experiment);
     }
@@ -108,7 +108,7 @@ impl Diagram {
         let Some(past) = self.causal_past.as_mut() else { return };
         let mut chain = causality::causal_chain(experiment, past.older, causality::MAX_CHAIN_STEPS);
         // `older` is the event from which the next batch continues.
-        past.older = chain.first().map_or(0, |step| step.cause);
+        past.older = chain.first().map_or(NO_EVENT, |step| step.cause);
         chain.append(&mut past.chain);
         past.chain = chain;
         self.refocus(experiment);
@@ -152,10 +152,10 @@ impl Diagram {
     pub(super) fn other_end_of_message(&self, forward: bool) -> Option<u64> {
         let origin = self.navigation_origin()?;
         if !forward {
-            return Some(origin.cause).filter(|cause| *cause > 0);
+            return Some(origin.cause).filter(|cause| *cause != NO_EVENT);
         }
         // An arrow leads from `cause`, the sending event, to `event`, the arrival.
-        let delivered = self.data.arrows.iter().find(|arrow| arrow.cause == origin.event && arrow.event > 0);
+        let delivered = self.data.arrows.iter().find(|arrow| arrow.cause == origin.event && arrow.event != NO_EVENT);
         let any_effect =
             || self.data.events.iter().find(|dot| dot.cause == origin.event).map(|dot| dot.event);
         delivered.map(|arrow| arrow.event).or_else(any_effect)

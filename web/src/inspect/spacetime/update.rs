@@ -3,13 +3,14 @@
 //! A *build* replays part of the run to collect the events in the visible time window. It runs in *slices* of
 //! a few milliseconds, so that the page stays responsive.
 
+use netsplit_lab::NO_NODE;
 use netsplit_lab::catalog::defaults::hues_are_shards;
-use netsplit_lab::present::causality::key_event;
+use netsplit_lab::present::causality::{KeyEvent, key_event};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlCanvasElement, WheelEvent};
 
 use super::dense::DenseRenderer;
-use super::model::{Diagram, DiagramMsg, NO_NODE};
+use super::model::{Diagram, DiagramMsg};
 use super::projection::MARGIN_RIGHT;
 use super::render::Painter;
 use crate::session::context::Context;
@@ -101,8 +102,8 @@ pub fn reveal_in_diagram(diagram: &mut Diagram, cx: &mut Context) {
     let Some(session) = cx.run.session.as_mut().filter(|_| cx.ui.shows_diagram()) else { return };
     // In a lesson, finding that event may be the task.
     let key_event = || cx.ui.lesson.is_none().then(|| key_event(session.experiment())).flatten();
-    let chosen = cx.run.selected_event.map(|event| (event, String::new())).or_else(key_event);
-    if let Some((event, reason)) = chosen.filter(|(event, _)| diagram.selected_event() != Some(*event)) {
+    let chosen = cx.run.selected_event.map(|event| KeyEvent { event, reason: String::new() }).or_else(key_event);
+    if let Some(KeyEvent { event, reason }) = chosen.filter(|it| diagram.selected_event() != Some(it.event)) {
         session.playback.set_playing(false);
         diagram.open_on(session.experiment(), event);
         diagram.reason = reason;

@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::batch::sweep::{EndpointMetric, SeedResult, without_seed};
 use netsplit_lab::i18n::text::{lookup, translate};
 use netsplit_lab::scenario::Scenario;
@@ -292,8 +293,8 @@ impl SweepSheet {
 }
 
 /// Returns a metric's display name. `system_metrics` holds the ids and names of the system's own metrics.
-pub fn metric_label(metric: &str, system_metrics: &[(String, String)]) -> String {
-    if let Some((_, name)) = system_metrics.iter().find(|(id, _)| id == metric) {
+pub fn metric_label(metric: &str, system_metrics: &[Labeled<String>]) -> String {
+    if let Some(Labeled { label: name, .. }) = system_metrics.iter().find(|Labeled { value: id, .. }| id == metric) {
         return name.clone();
     }
     if let Some(metric) = EndpointMetric::from_id(metric) {

@@ -1,7 +1,8 @@
 //! The sweep sheet: a histogram of one metric across seeds, and each promise's grades. Every bar opens a run.
 
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::Grade;
-use netsplit_lab::batch::sweep::{
+use netsplit_lab::batch::sweep::{ConfidenceInterval, 
     Histogram, Rate, SeedResult, Spread, check_title, is_sample_count, metric_names, rate_of,
     round_histogram, seeds_by_outcome, spread_of,
 };
@@ -233,7 +234,7 @@ fn results_view(
     };
     // A fraction makes no sense for a system's integer metric, such as a Raft term, so hide the mean.
     // The views below skip a mean that is NaN.
-    if data.is_integer && rate.is_none() && system_metrics.iter().any(|(id, _)| *id == metric) {
+    if data.is_integer && rate.is_none() && system_metrics.iter().any(|Labeled { value: id, .. }| *id == metric) {
         spread.median = spread.median.floor();
         spread.mean = f64::NAN;
     }
@@ -281,7 +282,7 @@ fn statistics(spread: &Spread, rate: Option<Rate>) -> El {
         let marker = (!marker_class.is_empty()).then(|| el("i").class(marker_class));
         el("div").child(el("dt").child(marker).child(raw_message(label_id))).child(el("dd").child(value))
     };
-    let (ci_low, ci_high) = spread.median_ci95;
+    let ConfidenceInterval { low: ci_low, high: ci_high } = spread.median_ci95;
     let mean = || statistic(MEAN_MARKER, "sweep-mean", format::number(spread.mean));
     el("dl")
         .class("figures")

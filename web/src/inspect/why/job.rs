@@ -1,13 +1,14 @@
 //! Both halves of the job that explains a run. Its only request is the question, and each replay gets a reply.
 
+use netsplit_lab::Nanos;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::explanation::{Explainer, Explanation, Question};
 
 use crate::session::workers::job::{Job, Runner, decode, encode};
 
-/// The scenario, the question, and the time up to which it looks at the run (ns).
-type Request = (Scenario, Question, u64);
+/// The scenario, the question, and the time up to which it looks at the run.
+type Request = (Scenario, Question, Nanos);
 /// The explanation so far or the reason that there is none, and whether that is final.
 type Reply = (Result<Explanation, String>, bool);
 

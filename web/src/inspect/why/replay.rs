@@ -1,5 +1,6 @@
 //! Plays the run with the settings of a "What if" card. On the user's own work, this is a [`Trial`].
 
+use netsplit_lab::Nanos;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::{Compare, Cursor, Duration, Scenario, View};
@@ -20,8 +21,8 @@ use crate::session::settings::params::{self, Section};
 use crate::session::simulation::{ReplayTitle, Session};
 use crate::ui::widgets::dom::{El, el};
 
-/// A replay starts this long before the explanation's first step (ns).
-const LEAD_IN: u64 = 200_000_000;
+/// A replay starts this long before the explanation's first step.
+const LEAD_IN: Nanos = 200_000_000;
 const NOTICE_MS: f64 = 8_000.0;
 
 pub(super) fn start(cx: &mut Context, explanation: &Explanation, index: usize) {

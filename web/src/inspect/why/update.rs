@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use netsplit_lab::capabilities_of;
+use netsplit_lab::{Nanos, capabilities_of};
 use netsplit_lab::check::failures;
 use netsplit_lab::present::causality::event_at;
 use netsplit_lab::scenario::Scenario;
@@ -53,8 +53,8 @@ fn find_event(cx: &Context, node: &str, time: Option<u64>) -> Option<u64> {
     event_at(experiment, node, time.or_else(|| failures::last_failure_of(experiment, node))?)
 }
 
-/// Explains the run up to the playhead, or up to `min_until` (ns) if that is later.
-fn ask(why: &mut Why, cx: &mut Context, inquiry: Inquiry, min_until: Option<u64>) {
+/// Explains the run up to the playhead, or up to `min_until` if that is later.
+fn ask(why: &mut Why, cx: &mut Context, inquiry: Inquiry, min_until: Option<Nanos>) {
     if let Question::LastFailure(Some(client)) = &inquiry.question {
         cx.run.selected_event = find_event(cx, client, None);
     }

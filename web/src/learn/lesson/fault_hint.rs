@@ -1,5 +1,6 @@
 //! Tells the learner what to select on the map, and what its menu offers in this step.
 
+use netsplit_lab::teach::lesson::Tools;
 use netsplit_lab::capabilities_of;
 use netsplit_lab::catalog::action_params::is_kubectl_kind;
 use netsplit_lab::i18n::text::translate;
@@ -28,7 +29,7 @@ pub fn fault_hint(run: &Run, ui: &Ui, active: &ActiveLesson) -> Option<El> {
             .awaits_fault()
             .then(|| el("p").class("tool-hint").announced().child(translate("lesson-presenting", &[])));
     }
-    let (mut kinds, _) = lesson::tools(&active.lesson, active.step_index);
+    let Tools { unlocked: mut kinds, .. } = lesson::tools(&active.lesson, active.step_index);
     kinds.push(POWER_CUT);
     let (mut labels, mut message_id) = (Vec::new(), "");
     let has_script = capabilities_of(&run.scenario).script.is_some();

@@ -1,7 +1,7 @@
 //! The result card, and its buttons at the bottom of the lesson panel.
 
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::teach::lesson::{Step, StepRecord};
+use netsplit_lab::teach::lesson::{FirstTryScore, Step, StepRecord};
 use netsplit_practice::{KINDS, Kind};
 use yew::prelude::*;
 
@@ -67,7 +67,7 @@ fn totals(active: &ActiveLesson) -> El {
         let value = translate("result-share", &[("count", count.to_string()), ("of", of.to_string())]);
         (of > 0).then(|| total(label_id, value))
     };
-    let (right, questions) = attempt.first_try_score(&active.lesson);
+    let FirstTryScore { right, questions } = attempt.first_try_score(&active.lesson);
     let goals = active.lesson.steps.iter().filter(|step| step.goal.is_some()).count();
     let records = active.lesson.steps.iter().zip(&attempt.steps);
     let unaided =

@@ -88,7 +88,7 @@ fn condition_texts(run: &Run, active: &ActiveLesson) -> Vec<String> {
             text = translate("lesson-in-this-step", &[("condition", text)]);
         }
         let value = match &condition {
-            StopCondition::Metric(id, _, limit) if experiment.finished() && !active.goal_satisfied() => {
+            StopCondition::Metric { id, threshold: limit, .. } if experiment.finished() && !active.goal_satisfied() => {
                 let total_limit = active.conditions.get(index).and_then(|it| it.above.or(it.below));
                 breakpoints::metric_value(experiment, id)
                     .zip(total_limit)
@@ -113,7 +113,7 @@ pub fn are_conditions_in_panel(ui: &Ui) -> bool {
 
 /// Adds the share that a finished run achieved to a condition on the share of answered requests.
 fn with_result(text: String, condition: &StopCondition, experiment: &Experiment) -> String {
-    let StopCondition::Answered(_, deadline) = condition else { return text };
+    let StopCondition::Answered { latency: deadline, .. } = condition else { return text };
     match experiment.finished().then(|| share_answered_within(experiment, *deadline)).flatten() {
         // Rounding up could make a near miss look like a success.
         Some(share) => {

@@ -1,7 +1,7 @@
 //! The card with a question, and the score on the end card.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::teach::lesson::{Answer, Lesson};
+use netsplit_lab::teach::lesson::{FirstTryScore, Answer, Lesson};
 use yew::prelude::*;
 
 use super::entry::QuizMsg;
@@ -65,7 +65,7 @@ pub fn question_card(lesson: &Lesson, asked: OpenQuestion, dispatch: &Callback<I
 /// Renders the number of correct predictions, and the form that hands them in unless a learning platform records them.
 pub fn score(active: &ActiveLesson, dispatch: &Callback<Intent>) -> Option<El> {
     let card = active.result.as_ref()?;
-    let (right, questions) = active.displayed_attempt().first_try_score(&active.lesson);
+    let FirstTryScore { right, questions } = active.displayed_attempt().first_try_score(&active.lesson);
     let total = el("b")
         .announced()
         .child(translate("quiz-score", &[("right", right.to_string()), ("of", questions.to_string())]));

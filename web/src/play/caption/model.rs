@@ -1,5 +1,6 @@
 //! Keeps a caption on screen long enough to be read.
 
+use netsplit_lab::Nanos;
 use netsplit_lab::present::narration::{Caption, CaptionKind};
 
 /// During playback, a sentence stays for at least this long (wall-clock ms).
@@ -9,8 +10,8 @@ const MIN_SHOWN_MS: f64 = 3_000.0;
 #[derive(Clone)]
 pub struct ShownCaption {
     pub caption: Caption,
-    /// The simulated time at which it was last current (ns), if it is only being kept for reading.
-    pub outdated_since: Option<u64>,
+    /// The simulated time at which it was last current, if it is only being kept for reading.
+    pub outdated_since: Option<Nanos>,
     appeared_ms: f64,
     updated_at: u64,
 }
@@ -18,8 +19,8 @@ pub struct ShownCaption {
 /// The circumstances of an update.
 #[derive(Clone, Copy)]
 pub struct Moment {
-    /// The playhead's time (ns).
-    pub now: u64,
+    /// The playhead's time.
+    pub now: Nanos,
     pub wall_ms: f64,
     /// Whether the run is playing, as opposed to being paused or seeking.
     pub is_playing: bool,
@@ -53,8 +54,8 @@ impl ShownCaption {
         self.appeared_ms = f64::NEG_INFINITY;
     }
 
-    /// Returns the first line, and the time that has to precede it because it is not about the present (ns).
-    pub fn first_line(&self, now: u64) -> (&str, Option<u64>) {
+    /// Returns the first line, and the time that has to precede it because it is not about the present.
+    pub fn first_line(&self, now: Nanos) -> (&str, Option<Nanos>) {
         let Caption { statement, at, .. } = &self.caption;
         match self.outdated_since {
             Some(_) if !statement.past.is_empty() => (&statement.past, None),

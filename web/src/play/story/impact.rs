@@ -1,5 +1,6 @@
 //! Summarizes a run's impact on clients and plots each request's latency, for a story that has no `ending`.
 
+use netsplit_lab::run::marks::Period;
 use netsplit_lab::check::client_impact::{ClientImpact, RequestWait, format_wait};
 use netsplit_lab::i18n::numbers::format_count;
 use netsplit_lab::i18n::text::translate;
@@ -54,7 +55,7 @@ pub fn impact_summary(run: &Run, lookahead: &Lookahead, impact: &ClientImpact) -
 /// outage, during which no client was served, is shaded.
 fn latency_chart(run: &Run, lookahead: &Lookahead, impact: &ClientImpact) -> Option<El> {
     let start_time = impact.waits.first()?.at;
-    let end_time = impact.waits.last()?.at.max(impact.outage.map_or(0, |(_, to)| to));
+    let end_time = impact.waits.last()?.at.max(impact.outage.map_or(0, |Period { to, .. }| to));
     let max_wait = impact.waits.iter().map(|wait| wait.duration).max().unwrap_or(0).max(1);
     let x = |time: u64| {
         let share = (time.max(start_time) - start_time) as f64 / (end_time - start_time).max(1) as f64;
@@ -70,7 +71,7 @@ fn latency_chart(run: &Run, lookahead: &Lookahead, impact: &ClientImpact) -> Opt
         let text = svg_text("ax", px(PLOT_LEFT - 8.0), px(y(waited) + 4.0)).attr("text-anchor", "end");
         fragment().child(line).child(text.child(label))
     };
-    let outage = impact.outage.map(|(from, to)| {
+    let outage = impact.outage.map(|Period { from, to }| {
         // Label the start of the outage with the story's nearest moment, if that is close enough to be its cause.
         let nearest = lookahead.moments().min_by_key(|(_, time)| time.abs_diff(from));
         let cause = nearest.filter(|(_, time)| time.abs_diff(from) < (to - from) / 4);
@@ -95,7 +96,7 @@ fn latency_chart(run: &Run, lookahead: &Lookahead, impact: &ClientImpact) -> Opt
     });
     let request_marker = |wait: &RequestWait| {
         let overlaps_outage =
-            impact.outage.is_some_and(|(from, to)| wait.at <= to && wait.at + wait.duration >= from);
+            impact.outage.is_some_and(|Period { from, to }| wait.at <= to && wait.at + wait.duration >= from);
         let (x, y) = (x(wait.at), y(wait.duration));
         if !wait.succeeded {
             return path("dot none", format!("M{:.1} {:.1}l7 7m0-7l-7 7", x - 3.5, y - 3.5));

@@ -1,6 +1,6 @@
 //! The timeline's geometry: maps times to x coordinates and lanes to y coordinates.
 
-use netsplit_lab::{FaultBlock, small};
+use netsplit_lab::{Nanos, FaultBlock, small};
 
 use crate::session::context::ui::Ui;
 use crate::session::run::model::Run;
@@ -43,8 +43,8 @@ pub struct Axis {
     pub(super) left: f64,
     /// The length of the axis, without the gutters.
     pub(super) width: f64,
-    /// The time at the right end of the axis (ns).
-    pub(super) duration: u64,
+    /// The time at the right end of the axis.
+    pub(super) duration: Nanos,
     /// The width of the whole timeline, including the gutters.
     pub(super) total_width: f64,
     playhead_x: f64,
@@ -105,8 +105,8 @@ impl Axis {
         if is_crossed { self.playhead_x + 6.0 } else { x }
     }
 
-    /// Returns the x coordinate of `time` (ns), clamped to the axis.
-    pub fn x(&self, time: u64) -> f64 {
+    /// Returns the x coordinate of `time`, clamped to the axis.
+    pub fn x(&self, time: Nanos) -> f64 {
         self.left + self.width * (time as f64 / self.duration.max(1) as f64).clamp(0.0, 1.0)
     }
 }

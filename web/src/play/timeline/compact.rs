@@ -2,6 +2,7 @@
 //!
 //! A *band* is an interval during which a node had a role, such as leader.
 
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::i18n::text::translate;
 use yew::prelude::*;
@@ -47,7 +48,7 @@ pub fn compact_timeline(
         top: ROWS_TOP + row_height * lanes.len() as f64,
         height: row_height * alert_rows as f64,
     };
-    let lane = |(index, (id, _label)): (usize, &(String, String))| {
+    let lane = |(index, Labeled { value: id, .. }): (usize, &Labeled<String>)| {
         let area = LaneArea { top: ROWS_TOP + row_height * index as f64, height: row_height - 1.0 };
         lane_bands(&axis, &run.panels.bands, id, area, hues_are_shards(&run.scenario))
     };

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use netsplit_lab::Nanos;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use web_sys::Element;
 use yew::prelude::*;
@@ -36,12 +37,12 @@ pub(super) fn attach_scrubbing(
 /// Returns the pointer-down and pointer-move handlers for scrubbing along any time axis.
 ///
 /// The axis fills `refs.timeline` except for its `gutters`. `time_at` maps a position on it, from 0 to
-/// 1, to a time (ns).
+/// 1, to a time.
 pub fn scrub_handlers_with(
     refs: &Refs,
     dispatch: &Callback<Intent>,
     gutters: Gutters,
-    time_at: Rc<dyn Fn(f64) -> u64>,
+    time_at: Rc<dyn Fn(f64) -> Nanos>,
 ) -> (Callback<PointerEvent>, Callback<PointerEvent>) {
     let timeline = refs.timeline.clone();
     let seek = {

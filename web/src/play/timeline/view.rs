@@ -7,6 +7,7 @@
 //! *amounts*, a bar chart of a quantity over time. A design has a lane of response times instead of amounts.
 //! A *branch* is an alternative history of the run.
 
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::{AmountLane, Band};
@@ -191,7 +192,7 @@ fn ruler_tick(axis: &Axis, tick: u64, now: u64, moments: &[u64], bottom: f64) ->
 struct SystemLanes<'a> {
     role: RunRole,
     /// The id and label of each lane of bands.
-    band_lanes: &'a [(String, String)],
+    band_lanes: &'a [Labeled<String>],
     bands: &'a [Band],
     amounts: &'a [AmountLane],
     /// The number of failures that are due to the first election. A comparison draws all failures alike.
@@ -206,7 +207,7 @@ impl SystemLanes<'_> {
 
     /// Draws the lanes, starting at the index `first_lane`. Amounts share their scale with those of `other_run`.
     fn draw(&self, axis: &Axis, first_lane: usize, other_run: Option<&Self>, hues_are_shards: bool) -> El {
-        let band_lanes = self.band_lanes.iter().zip(first_lane..).map(|((id, label), lane)| {
+        let band_lanes = self.band_lanes.iter().zip(first_lane..).map(|(Labeled { value: id, label }, lane)| {
             fragment().child(lane_label(axis, &self.role.prefix_label(label), lane)).child(lane_bands(
                 axis,
                 self.bands,

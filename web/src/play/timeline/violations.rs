@@ -4,6 +4,7 @@
 //! main run and run B is the second one. In field names, plain `violations` are consistency violations, and
 //! in message ids, a "breach" is an invariant violation.
 
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::Grade;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use yew::prelude::*;
@@ -18,7 +19,7 @@ use crate::session::intent::playback::PlaybackMsg;
 use crate::session::intent::selection::Selection;
 use crate::session::run::guarantees::grade_label_id;
 use crate::session::run::model::Run;
-use crate::session::simulation::panels::{EventMark, Grades, ViolationKind};
+use crate::session::simulation::panels::{Grades, ViolationKind};
 use crate::ui::util::format;
 use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::svg::{estimate_text_width, path, px, svg_text};

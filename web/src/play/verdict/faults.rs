@@ -2,7 +2,7 @@
 
 use netsplit_lab::i18n::nodes;
 use netsplit_lab::i18n::text::{lookup, translate};
-use netsplit_lab::present::frame::NodeStatus;
+use netsplit_lab::present::frame::{BadgeFrame, NodeStatus};
 use netsplit_lab::scenario::twins::{BYZANTINE, identity};
 use netsplit_lab::{Band, FaultBlock, Frame, LinkFrame, NodeFrame};
 
@@ -29,7 +29,7 @@ pub fn fault_sentences(frame: &Frame, faults: &[FaultBlock], bands: &[Band]) -> 
         sentences.push(nodes::partition(&sides, MAX_NAMES));
         described.push("partition");
     }
-    let is_slow = |node: &NodeFrame| node.badges.iter().any(|(kind, _)| kind == "slow");
+    let is_slow = |node: &NodeFrame| node.badges.iter().any(|BadgeFrame { kind, .. }| kind == "slow");
     let twins = names(&|node| node.is_present() && identity(&node.name) != node.name);
     for (kind, id, nodes) in [
         ("crash", "summary-down", names(&|node| node.status() == NodeStatus::Crashed)),

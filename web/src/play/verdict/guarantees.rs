@@ -3,12 +3,13 @@
 //! The grades come from the checks behind `netsplit run`'s report. Those read the whole history, so during playback they
 //! are repeated only now and then, and whenever the online checker or an invariant reports a new kind of violation.
 
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::catalog::ids::{Aspect, Condition};
 use netsplit_lab::check::promises::check_declared;
 use netsplit_lab::i18n::labels::{promise, promise_outcome};
 use netsplit_lab::i18n::text::{invariant_name, language, translate, translate_count};
 use netsplit_lab::teach::explanation::Question;
-use netsplit_lab::{ACKED_WRITES_SURVIVE, CheckResult, Consistency, DURABLE, Experiment, FaultBlock, Grade};
+use netsplit_lab::{Nanos, ACKED_WRITES_SURVIVE, CheckResult, Consistency, DURABLE, Experiment, FaultBlock, Grade};
 
 use crate::inspect::sheets::model::SheetMsg;
 use crate::session::context::ui::Ui;
@@ -28,8 +29,8 @@ const MIN_INTERVAL_MS: f64 = 500.0;
 const INTERVAL_PER_COST: f64 = 50.0;
 /// A full check that takes longer is not repeated for every step of a paused run (wall-clock ms).
 const SLOW_CHECK_MS: f64 = 100.0;
-/// The length from which a stall violates liveness (ns).
-const LONG_STALL: u64 = 10_000_000_000;
+/// The length from which a stall violates liveness.
+const LONG_STALL: Nanos = 10_000_000_000;
 /// The rank of a violated guarantee with no other merit: the highest of the five bits in `describe_violation`.
 const BROKEN_RANK: u8 = 1 << 4;
 /// The id of the promise that requests are eventually answered.
@@ -189,7 +190,7 @@ struct Marks<'a> {
     run_index: usize,
     consistency: Option<&'a Consistency>,
     /// The event number and time of each consistency violation.
-    anomalies: Vec<(u64, u64)>,
+    anomalies: Vec<EventMark>,
     /// The latest violation of each invariant, oldest first.
     invariants: Vec<InvariantMark>,
 }
@@ -207,9 +208,9 @@ impl<'a> Marks<'a> {
     fn new(experiment: &'a Experiment, consistency: Option<&'a Consistency>, run_index: usize) -> Self {
         let (checks, last_event) = (experiment.checks(), experiment.events());
         let mut anomalies = checks.violations();
-        anomalies.retain(|(event, _)| *event <= last_event);
+        anomalies.retain(|EventMark { event, .. }| *event <= last_event);
         let mut invariants: Vec<InvariantMark> = Vec::new();
-        for (index, (event, time)) in checks.invariant_violation_marks().into_iter().enumerate() {
+        for (index, EventMark { event, time }) in checks.invariant_violation_marks().into_iter().enumerate() {
             let Some(id) = checks.violated_invariant(index).filter(|_| event <= last_event) else { break };
             let earlier = invariants.iter().position(|mark| mark.id == id).map(|at| invariants.remove(at));
             let first_event = earlier.map_or(event, |mark| mark.first_event);
@@ -317,12 +318,11 @@ impl<'a> Marks<'a> {
 
     /// Whether this is the property that the online checker found to be violated.
     fn is_anomaly(&self, result: &CheckResult) -> bool {
-        let is_first = |(event, _): &(u64, u64)| result.first.is_some_and(|(first, _)| first == *event);
+let is_first = |mark: &EventMark| result.first.is_some_and(|first| first.event == mark.event);
         // A weaker model can fail at the same operation, but the online checker does not report on it.
-        let is_weaker = result.id.ends_with("_reads") || result.id.ends_with("_your_writes");
         is_violation(result.grade)
             && result.id != DURABLE
-            && !is_weaker
+            && !result.is_read_model
             && self.anomalies.iter().any(is_first)
     }
 
@@ -334,7 +334,7 @@ impl<'a> Marks<'a> {
             self.invariants.iter().rev().find(|mark| is_related(mark))
         };
         latest(&|mark| mark.id == if is_loss { ACKED_WRITES_SURVIVE } else { &result.id })
-            .or_else(|| latest(&|mark| result.first.is_some_and(|(event, _)| event == mark.first_event)))
+            .or_else(|| latest(&|mark| result.first.is_some_and(|EventMark { event, .. }| event == mark.first_event)))
             .or_else(|| {
                 latest(&|mark| {
                     algorithm.invariants.iter().any(|tie| tie.id == mark.id && tie.promise == result.id)
@@ -397,7 +397,7 @@ impl<'a> Marks<'a> {
         let conditions = declared.map(|it| it.assuming.to_vec()).or_else(of_mark).unwrap_or_default();
         // A fault counts if it overlaps this period. Without a known time, the period is empty.
         let (from, to) = match result.first {
-            Some((_, start)) if is_stall => (start, start + LONG_STALL),
+            Some(EventMark { time: start, .. }) if is_stall => (start, start + LONG_STALL),
             _ => checks.assumptions_broken_since(&conditions).map_or((u64::MAX, 0), |since| (since, since)),
         };
         let mut faults = self.experiment.faults();

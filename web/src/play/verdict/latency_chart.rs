@@ -1,5 +1,6 @@
 //! Plots the cumulative latency distribution of two compared runs on a logarithmic axis, and marks their p99.
 
+use netsplit_lab::run::recording::LatencyPoint;
 use netsplit_lab::batch::compare::LatencyCurve;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::stage::chart::{Axes, Scale, TICK_FONT, log_ticks};
@@ -54,19 +55,19 @@ pub(super) fn latency_chart(results: &ComparisonResults) -> El {
 
 /// Returns the latency (ms) within which 99% of the operations were answered, if that many ever were.
 fn p99(curve: &LatencyCurve) -> Option<f64> {
-    curve.iter().find(|(_, answered)| *answered >= P99).map(|(ms, _)| *ms)
+    curve.iter().find(|LatencyPoint { share: answered, .. }| *answered >= P99).map(|LatencyPoint { latency_ms: ms, .. }| *ms)
 }
 
 fn describe(curve: &LatencyCurve) -> String {
     match (p99(curve), curve.last()) {
         (Some(ms), _) => translate("compare-within", &[("time", format::duration(to_rounded_ns(ms)))]),
-        (None, Some((_, share))) => translate("compare-ever", &[("share", format::percent(*share))]),
+        (None, Some(LatencyPoint { share, .. })) => translate("compare-ever", &[("share", format::percent(*share))]),
         (None, None) => raw_message("compare-no-values").to_owned(),
     }
 }
 
 fn draw_curves(drawing: &mut Drawing, curves: [&LatencyCurve; 2]) -> Axes {
-    let latencies = curves.into_iter().flatten().map(|(ms, _)| *ms).filter(|ms| *ms > 0.0);
+    let latencies = curves.into_iter().flatten().map(|LatencyPoint { latency_ms: ms, .. }| *ms).filter(|ms| *ms > 0.0);
     // If every latency is zero, there is no smallest positive one.
     let min_ms = latencies.clone().reduce(f64::min).unwrap_or(1.0);
     let ticks = log_ticks(min_ms, latencies.fold(min_ms, f64::max));
@@ -77,10 +78,10 @@ fn draw_curves(drawing: &mut Drawing, curves: [&LatencyCurve; 2]) -> Axes {
         axes.draw_x_label(drawing, ms, Align::Center, &format::duration((ms * 1e6).round() as u64));
     }
     for (run, curve) in curves.into_iter().enumerate() {
-        let mut samples = curve.to_vec();
+        let mut samples = Vec::from_iter(curve.iter().map(|point| (point.latency_ms, point.share)));
         // If some operations were never answered, the curve levels off below 100%.
-        let unanswered = curve.last().filter(|(_, share)| *share < 1.0);
-        samples.extend(unanswered.map(|(_, share)| (ticks[ticks.len() - 1], *share)));
+        let unanswered = curve.last().filter(|last| last.share < 1.0);
+        samples.extend(unanswered.map(|last| (ticks[ticks.len() - 1], last.share)));
         axes.draw_curve(drawing, &[samples], run_stroke(run));
     }
     axes

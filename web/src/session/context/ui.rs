@@ -1,5 +1,7 @@
 //! The state of the interface around the run.
 
+use netsplit_lab::Nanos;
+
 use super::announcer::Announcer;
 use crate::session::course::model::ActiveLesson;
 use crate::session::intent::Intent;
@@ -17,8 +19,8 @@ pub struct Ui {
     pub selection: Selection,
     /// The names of the nodes that the chosen step of an explanation is about.
     pub explained_nodes: Vec<String>,
-    /// The time up to which the latest explanation looks (ns), unless the run has changed since.
-    pub explained_until: Option<u64>,
+    /// The time up to which the latest explanation looks, unless the run has changed since.
+    pub explained_until: Option<Nanos>,
     pub dialog: Option<Dialog>,
     pub menu: Option<OpenMenu>,
     pub drawer: Drawer,

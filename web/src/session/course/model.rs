@@ -10,10 +10,10 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scenario::{BreakpointSpec, Scenario, View, design};
 use netsplit_lab::stage::Snapshot;
-use netsplit_lab::teach::lesson::{
+use netsplit_lab::teach::lesson::{SolvedRun, Tools, 
     self, Answer, Attempt, Goal, Lesson, Solution, Step, earliest_goal_time, learner_edits,
 };
-use netsplit_lab::{Experiment, Frame};
+use netsplit_lab::{Nanos, Experiment, Frame};
 
 use super::result::{ResultCard, take_result};
 use crate::session::settings::faults::POWER_CUT;
@@ -47,8 +47,8 @@ pub struct ActiveLesson {
     /// The index of the answer that was graded last, whose explanation is visible.
     pub explained_answer: Option<usize>,
     pub hints_shown: usize,
-    /// The simulated time at which the goal was reached (ns).
-    pub goal_reached_at: Option<u64>,
+    /// The simulated time at which the goal was reached.
+    pub goal_reached_at: Option<Nanos>,
     /// The stage with the goal reached, while the preview is open.
     pub goal_preview: Option<Box<(Frame, Snapshot)>>,
     /// Why the attempt does not count although it met the goal's conditions, such as too many faults.
@@ -173,7 +173,7 @@ impl ActiveLesson {
             let mut faults = self.goal().into_iter().flat_map(|goal| &goal.solution.faults);
             return self.has_tool("crash") && faults.any(|fault| fault.params.contains_key("host"));
         }
-        lesson::tools(&self.lesson, self.step_index).0.contains(&kind)
+        lesson::tools(&self.lesson, self.step_index).unlocked.contains(&kind)
     }
 
     /// Returns whether submitting an answer starts playback: the learner has nothing to do but watch, and no
@@ -244,7 +244,7 @@ impl ActiveLesson {
             return self.goal_run.clone();
         }
         let start = self.step_start.as_ref()?;
-        let (allowed_tools, _) = lesson::tools(&self.lesson, self.step_index);
+        let Tools { unlocked: allowed_tools, .. } = lesson::tools(&self.lesson, self.step_index);
         let violation =
             learner_edits(start, current.document()).rule_violation(&allowed_tools, &Goal::default());
         let is_usable = violation.is_none() && current.now() < current.duration();
@@ -358,7 +358,7 @@ impl ActiveLesson {
         }
         let Some(goal) = self.lesson.steps[self.step_index].goal.as_ref() else { return false };
         let edits = learner_edits(start, experiment.document());
-        let (allowed_tools, _) = lesson::tools(&self.lesson, self.step_index);
+        let Tools { unlocked: allowed_tools, .. } = lesson::tools(&self.lesson, self.step_index);
         let rule_violation = edits.rule_violation(&allowed_tools, goal);
         let met_at = experiment.stop_conditions().goal_met_at();
         self.fault_count = edits.fault_count();
@@ -422,7 +422,7 @@ impl ActiveLesson {
         let (start, goal) = (self.step_start.as_ref()?, self.goal()?);
         let mut experiment = Experiment::open(start).ok()?;
         experiment.seek_to_opening();
-        lesson::solve(experiment, goal, &goal.solution).ok().map(|(experiment, _)| experiment)
+        lesson::solve(experiment, goal, &goal.solution).ok().map(|SolvedRun { experiment, .. }| experiment)
     }
 
     /// Opens or closes the goal preview.
@@ -473,7 +473,7 @@ mod tests {
             "the answer is not graded before the goal is reached"
         );
         let goal = active.goal().expect("a goal").clone();
-        let (experiment, _) = lesson::solve(experiment, &goal, &goal.solution).expect("the solution works");
+        let SolvedRun { experiment, .. } = lesson::solve(experiment, &goal, &goal.solution).expect("the solution works");
         assert!(active.check_goal(&experiment) && !active.is_step_complete() && active.awaits_answer());
         assert_eq!(active.explained_answer, Some(wrong));
         let answers = &active.step().question.as_ref().expect("a question").answers;
@@ -523,7 +523,7 @@ mod tests {
         let mut active = open_lesson("challenge-two-leaders");
         let experiment = start_step(&mut active);
         let goal = active.goal().expect("a goal").clone();
-        let (experiment, _) = lesson::solve(experiment, &goal, &goal.solution).expect("the solution works");
+        let SolvedRun { experiment, .. } = lesson::solve(experiment, &goal, &goal.solution).expect("the solution works");
         active.record_answer(1);
         assert!(active.check_goal(&experiment) && active.run_to_continue(&experiment).is_some());
         active.record_completed_step();
@@ -571,7 +571,7 @@ mod tests {
         extra_fault.kind = "crash".to_owned();
         extra_fault.target = netsplit_lab::scenario::Target::Node("n2".to_owned());
         solution.faults.insert(0, extra_fault);
-        let (experiment, _) = lesson::solve(experiment, &goal, &solution).expect("the solution works");
+        let SolvedRun { experiment, .. } = lesson::solve(experiment, &goal, &solution).expect("the solution works");
         assert!(!active.check_goal(&experiment) && !active.is_step_complete());
         assert!(
             active.rejection_reason.as_ref().is_some_and(|reason| reason.contains("2 faults")),

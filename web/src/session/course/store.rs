@@ -8,7 +8,7 @@ use std::cell::RefCell;
 
 use netsplit_lab::gallery::is_lesson;
 use netsplit_lab::scenario::url_params::parameter;
-use netsplit_lab::teach::lesson::Attempt;
+use netsplit_lab::teach::lesson::{FirstTryScore, Attempt};
 use serde_json::{Value, json};
 
 use super::model::ActiveLesson;
@@ -106,7 +106,7 @@ pub fn save(active: &mut ActiveLesson) {
 
 /// Returns the fields of a `progress` message, if the host page keeps the learner's work.
 pub fn hosted_progress(active: &ActiveLesson) -> Option<Value> {
-    let (right, questions) = active.attempt.first_try_score(&active.lesson);
+    let FirstTryScore { right, questions } = active.attempt.first_try_score(&active.lesson);
     is_hosted().then(|| {
         json!({
             "state": active.attempt.redacted(&active.document).encode_within(MAX_HOSTED_STATE_CHARS),

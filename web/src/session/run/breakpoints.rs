@@ -2,13 +2,14 @@
 //!
 //! The form keeps every field as the string that its HTML control holds, and parses them on submit.
 
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::i18n::numbers::normalize_input;
 use netsplit_lab::i18n::text::{from_english, to_english, translate};
 use netsplit_lab::present::breakpoint_choices::{fact_label, metric_choices, promise_outcome_label};
 use netsplit_lab::run::breakpoints::{Breakpoint, PromiseOutcome, StopCondition};
 use netsplit_lab::scenario::Duration;
 use netsplit_lab::scenario::json::parse_number;
-use netsplit_lab::{Experiment, LegendEntry, StringId};
+use netsplit_lab::{Nanos, Experiment, LegendEntry, StringId};
 
 use crate::session::intent::FeatureMsg;
 use crate::ui::util::format;
@@ -142,8 +143,8 @@ impl FeatureMsg for BreakpointMsg {}
 pub struct BreakpointHit {
     /// Its index in the list.
     pub index: usize,
-    /// When it stopped the run (ns).
-    pub time: u64,
+    /// When it stopped the run.
+    pub time: Nanos,
 }
 
 /// The user's breakpoints and the state of their editor.
@@ -254,7 +255,7 @@ impl Breakpoints {
                 self.set_field(FormField::Time, Duration(*time).to_string());
                 BreakpointKind::Time
             }
-            StopCondition::Event(kind, node) => {
+            StopCondition::Event { kind, node } => {
                 self.set_field(FormField::Event, kind.clone());
                 self.set_field(FormField::Node, node.map(|node| node.to_string()).unwrap_or_default());
                 BreakpointKind::Event
@@ -263,24 +264,24 @@ impl Breakpoints {
                 self.set_field(FormField::Event, format!("m{type_index}"));
                 BreakpointKind::Event
             }
-            StopCondition::Metric(id, is_above, threshold) => {
+            StopCondition::Metric { id, above: is_above, threshold } => {
                 self.set_field(FormField::Metric, id.clone());
                 self.set_field(FormField::Comparison, if *is_above { "above" } else { "below" });
                 self.set_field(FormField::Threshold, format::number(*threshold));
                 BreakpointKind::Metric
             }
-            StopCondition::Fact(node, label, value) => {
+            StopCondition::Fact { node, label, value } => {
                 self.set_field(FormField::Node, node.to_string());
                 self.set_field(FormField::FactLabel, label.clone());
                 self.set_field(FormField::FactValue, from_english(value));
                 BreakpointKind::Fact
             }
-            StopCondition::Promise(id, grade) => {
+            StopCondition::Promise { id, outcome: grade } => {
                 self.set_field(FormField::Promise, id.clone());
                 self.set_field(FormField::Grade, grade.id().to_owned());
                 BreakpointKind::Promise
             }
-            StopCondition::Answered(share, deadline) => {
+            StopCondition::Answered { fraction: share, latency: deadline } => {
                 self.set_field(FormField::Percentage, format::number(share * 100.0));
                 self.set_field(FormField::Deadline, Duration(*deadline).to_string());
                 BreakpointKind::Answered
@@ -304,7 +305,7 @@ impl Breakpoints {
             }
             BreakpointKind::Event => match self.field(FormField::Event) {
                 event if EVENT_OPTIONS.iter().any(|(id, _)| *id == event) => {
-                    StopCondition::Event(event.to_owned(), node())
+                    StopCondition::Event { kind: event.to_owned(), node: node() }
                 }
                 message => {
                     // Skip the "m" before the index of the message type.
@@ -315,19 +316,12 @@ impl Breakpoints {
             BreakpointKind::Metric => {
                 let threshold = parse_number(&normalize_input(self.field(FormField::Threshold)))
                     .ok_or("break-wants-limit")?;
-                StopCondition::Metric(
-                    self.field(FormField::Metric).to_owned(),
-                    self.field(FormField::Comparison) == "above",
-                    threshold,
-                )
+                StopCondition::Metric { id: self.field(FormField::Metric).to_owned(), above: self.field(FormField::Comparison) == "above", threshold }
             }
             BreakpointKind::Promise if self.field(FormField::Promise).is_empty() => {
                 return Err("break-wants-promise");
             }
-            BreakpointKind::Promise => StopCondition::Promise(
-                self.field(FormField::Promise).to_owned(),
-                PromiseOutcome::from_id(self.field(FormField::Grade)).unwrap_or(PromiseOutcome::Violated),
-            ),
+            BreakpointKind::Promise => StopCondition::Promise { id: self.field(FormField::Promise).to_owned(), outcome: PromiseOutcome::from_id(self.field(FormField::Grade)).unwrap_or(PromiseOutcome::Violated) },
             BreakpointKind::Answered => {
                 let percentage = parse_number(&normalize_input(self.field(FormField::Percentage)))
                     .filter(|percentage| (0.0..=100.0).contains(percentage));
@@ -337,7 +331,7 @@ impl Breakpoints {
                     .filter(|&Duration(ns)| ns > 0);
                 let (percentage, Duration(deadline_ns)) =
                     percentage.zip(deadline).ok_or("break-wants-share")?;
-                StopCondition::Answered(percentage / 100.0, deadline_ns)
+                StopCondition::Answered { fraction: percentage / 100.0, latency: deadline_ns }
             }
             BreakpointKind::Fact => {
                 let value = self.field(FormField::FactValue).trim();
@@ -345,11 +339,7 @@ impl Breakpoints {
                     return Err("break-wants-value");
                 }
                 // Conditions store the value in English, whatever the display language.
-                StopCondition::Fact(
-                    node().unwrap_or(0),
-                    self.field(FormField::FactLabel).to_owned(),
-                    to_english(value),
-                )
+                StopCondition::Fact { node: node().unwrap_or(0), label: self.field(FormField::FactLabel).to_owned(), value: to_english(value) }
             }
         })
     }
@@ -363,7 +353,7 @@ pub fn describe_goal_condition(
     legend: &[LegendEntry],
 ) -> String {
     match condition {
-        StopCondition::Metric(id, is_above, threshold) => {
+        StopCondition::Metric { id, above: is_above, threshold } => {
             let (generic_id, offset) = if *is_above { ("goal-more", 1.0) } else { ("goal-fewer", -1.0) };
             // A metric that counts something may have its own wording, for all systems or for only this one.
             let algorithm = experiment.instance().algorithm().id;
@@ -378,7 +368,7 @@ pub fn describe_goal_condition(
             ];
             translate(own_id.as_deref().unwrap_or(generic_id), &args)
         }
-        StopCondition::Fact(node, label, value) if matches!(label.as_str(), "state" | "caption") => {
+        StopCondition::Fact { node, label, value } if matches!(label.as_str(), "state" | "caption") => {
             let node = experiment.node_name(*node);
             translate(
                 "goal-shows",
@@ -392,8 +382,8 @@ pub fn describe_goal_condition(
 
 /// Returns a metric's translated label, or its id if the run has no such metric.
 fn metric_label(experiment: &Experiment, metric_id: &str) -> String {
-    let metric = metric_choices(experiment).into_iter().find(|(id, _)| id == metric_id);
-    metric.map_or_else(|| metric_id.to_owned(), |(_, label)| label)
+    let metric = metric_choices(experiment).into_iter().find(|Labeled { value: id, .. }| id == metric_id);
+    metric.map_or_else(|| metric_id.to_owned(), |Labeled { label, .. }| label)
 }
 
 /// Describes when a breakpoint stops the run. `legend` provides the names of the message types.
@@ -404,7 +394,7 @@ pub fn describe_breakpoint(
 ) -> String {
     match condition {
         StopCondition::At(time) => translate("break-at", &[("time", format::time(*time))]),
-        StopCondition::Event(kind, node) => {
+        StopCondition::Event { kind, node } => {
             let option = EVENT_OPTIONS.iter().find(|(value, _)| value == kind);
             let event = translate(option.map_or("break-on-any", |(_, message_id)| message_id), &[]);
             match node {
@@ -418,14 +408,14 @@ pub fn describe_breakpoint(
             Some(entry) => translate("breaks-arrives", &[("what", entry.label.clone())]),
             None => translate("break-on-arrive", &[]),
         },
-        StopCondition::Metric(id, is_above, threshold) => {
+        StopCondition::Metric { id, above: is_above, threshold } => {
             let message_id = if *is_above { "break-rises" } else { "break-falls" };
             translate(
                 message_id,
                 &[("what", metric_label(experiment, id)), ("limit", format::number(*threshold))],
             )
         }
-        StopCondition::Fact(node, label, value) => {
+        StopCondition::Fact { node, label, value } => {
             let args = [
                 ("node", experiment.node_name(*node)),
                 ("what", fact_label(label)),
@@ -433,8 +423,8 @@ pub fn describe_breakpoint(
             ];
             translate("break-becomes", &args)
         }
-        StopCondition::Promise(id, grade) => promise_outcome_label(experiment, id, *grade),
-        StopCondition::Answered(share, deadline) => {
+        StopCondition::Promise { id, outcome: grade } => promise_outcome_label(experiment, id, *grade),
+        StopCondition::Answered { fraction: share, latency: deadline } => {
             let percentage = format::number(share * 100.0);
             translate("break-answered", &[("share", percentage), ("time", format::duration(*deadline))])
         }
@@ -488,12 +478,12 @@ mod tests {
         let expected = [
             StopCondition::At(2_500_000_000),
             StopCondition::At(3_000_000_000),
-            StopCondition::Event("failed".to_owned(), Some(2)),
+            StopCondition::Event { kind: "failed".to_owned(), node: Some(2) },
             StopCondition::Message(4),
-            StopCondition::Metric("failed".to_owned(), false, 10.5),
-            StopCondition::Fact(1, "term".to_owned(), "3".to_owned()),
-            StopCondition::Promise("live".to_owned(), PromiseOutcome::Kept),
-            StopCondition::Answered(0.99, 200_000_000),
+            StopCondition::Metric { id: "failed".to_owned(), above: false, threshold: 10.5 },
+            StopCondition::Fact { node: 1, label: "term".to_owned(), value: "3".to_owned() },
+            StopCondition::Promise { id: "live".to_owned(), outcome: PromiseOutcome::Kept },
+            StopCondition::Answered { fraction: 0.99, latency: 200_000_000 },
         ];
         assert_eq!(conditions, expected);
         // Editing a breakpoint and submitting it unchanged preserves it.
@@ -518,12 +508,12 @@ mod tests {
             Experiment::open(&netsplit_lab::default_scenario("leader_election", "raft")).expect("valid");
         let legend = experiment.instance().legend();
         let describe = |condition: StopCondition| describe_breakpoint(&condition, &experiment, &legend);
-        assert_eq!(describe(StopCondition::Event("lost".to_owned(), Some(1))), "A message is lost (n2)");
+        assert_eq!(describe(StopCondition::Event { kind: "lost".to_owned(), node: Some(1) }), "A message is lost (n2)");
         assert_eq!(
-            describe(StopCondition::Metric("failed".to_owned(), true, 2.0)),
+            describe(StopCondition::Metric { id: "failed".to_owned(), above: true, threshold: 2.0 }),
             "The metric “Failed operations” rises above 2"
         );
-        let describe_promise = |grade| describe(StopCondition::Promise("live".to_owned(), grade));
+        let describe_promise = |grade| describe(StopCondition::Promise { id: "live".to_owned(), outcome: grade });
         assert_eq!(describe_promise(PromiseOutcome::Kept), "The system keeps making progress");
         assert_eq!(describe_promise(PromiseOutcome::Violated), "The system stops making progress");
         assert_eq!(
@@ -531,20 +521,20 @@ mod tests {
             "The system stops making progress (guarantee violated)"
         );
         assert_eq!(
-            describe(StopCondition::Answered(0.5, 200_000_000)),
+            describe(StopCondition::Answered { fraction: 0.5, latency: 200_000_000 }),
             "50% of requests answered within 200 ms"
         );
         let describe_goal =
             |condition: StopCondition| describe_goal_condition(&condition, &experiment, &legend);
         let count =
-            |id: &str, is_above, limit| describe_goal(StopCondition::Metric(id.to_owned(), is_above, limit));
+            |id: &str, is_above, limit| describe_goal(StopCondition::Metric { id: id.to_owned(), above: is_above, threshold: limit });
         assert_eq!(count("leaders", true, 0.0), "There is a leader");
         assert_eq!(count("leaders", true, 0.5), "The metric “Leaders” is above 0.5");
         assert_eq!(count("up", false, 3.0), "Fewer than 3 servers are running");
         assert_eq!(count("endpoints", true, 5.0), "6 pods get requests");
         assert_eq!(count("failed", false, 1.0), "No request fails");
         assert_eq!(
-            describe_goal(StopCondition::Fact(0, "state".to_owned(), "crashed".to_owned())),
+            describe_goal(StopCondition::Fact { node: 0, label: "state".to_owned(), value: "crashed".to_owned() }),
             "n1 has crashed"
         );
     }

@@ -1,5 +1,7 @@
 //! Computes a fault's new interval when the user moves or resizes its block on the timeline.
 
+use netsplit_lab::Nanos;
+
 use crate::session::intent::edit::DragHandle;
 
 /// How a fault ends.
@@ -25,14 +27,14 @@ pub struct FaultDrag {
     pub start_x: f64,
     /// The scale of the timeline.
     pub ns_per_px: f64,
-    /// The fault's start and end before the drag (ns).
-    pub original: (u64, u64),
-    /// The fault's start and end at the pointer's current position (ns).
-    pub current: (u64, u64),
+    /// The fault's start and end before the drag.
+    pub original: (Nanos, Nanos),
+    /// The fault's start and end at the pointer's current position.
+    pub current: (Nanos, Nanos),
 }
 
-/// Adjusts `delta_ns` so that moving `edge` (ns) by it ends on a whole millisecond.
-pub fn snap_to_millisecond(edge: u64, delta_ns: i64) -> i64 {
+/// Adjusts `delta_ns` so that moving `edge` by it ends on a whole millisecond.
+pub fn snap_to_millisecond(edge: Nanos, delta_ns: i64) -> i64 {
     let moved = edge.saturating_add_signed(delta_ns);
     let rounded = moved.saturating_add(MILLISECOND_NS / 2) / MILLISECOND_NS * MILLISECOND_NS;
     rounded as i64 - edge as i64

@@ -2,7 +2,7 @@
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::design::Objective;
-use netsplit_lab::{CheckResult, Grade};
+use netsplit_lab::{Nanos, CheckResult, Grade};
 
 use crate::session::intent::Intent;
 
@@ -138,8 +138,8 @@ pub struct Guarantees {
 /// The result of checking every declared promise. That reads the whole history, so it is not repeated for each refresh.
 pub(crate) struct FullCheck {
     pub results: Vec<CheckResult>,
-    /// The playhead's event number and time (ns).
-    pub position: (u64, u64),
+    /// The playhead's event number and time.
+    pub position: (u64, Nanos),
     pub was_moving: bool,
     /// The number of kinds of violation that had a mark on the timeline up to there.
     pub marked_kinds: usize,

@@ -1,5 +1,6 @@
 //! The changes that the open screens make to the rest of the page.
 
+use netsplit_lab::Nanos;
 use netsplit_lab::present::narration::Service;
 use netsplit_lab::stage::Rect;
 
@@ -66,8 +67,8 @@ pub struct ScreenLayout {
     pub has_request_lane: bool,
     /// The number of rows that alerts take on the timeline.
     pub alert_rows: usize,
-    /// A time that the timeline must include (ns).
-    pub timeline_reach: u64,
+    /// A time that the timeline must include.
+    pub timeline_reach: Nanos,
 
     /// Whether the verdicts are about a workload's requirements, and not about a system's guarantees.
     pub grades_requirements: bool,

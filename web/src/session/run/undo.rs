@@ -5,7 +5,7 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use netsplit_lab::gallery;
+use netsplit_lab::{Nanos, gallery};
 use netsplit_lab::i18n::text::language;
 use netsplit_lab::scenario::document::View;
 use netsplit_lab::scenario::{Scenario, from_value, json, to_value};
@@ -35,11 +35,11 @@ pub(crate) struct Owner {
     pub changed: Option<u64>,
 }
 
-/// A scenario, and the cursor's time (ns) when it stopped being the current one.
+/// A scenario, and the cursor's time when it stopped being the current one.
 #[derive(Clone, Debug)]
 struct Entry {
     document: Rc<Scenario>,
-    cursor: u64,
+    cursor: Nanos,
     owner: Option<Owner>,
     trial: Option<Rc<Trial>>,
     /// The scenario as it is saved. Writing a design again would take a part that may not have loaded.

@@ -2,6 +2,7 @@
 //!
 //! Every distribution here is over durations.
 
+use netsplit_lab::Nanos;
 use netsplit_lab::i18n::numbers;
 use netsplit_lab::scenario::json::parse_number;
 use netsplit_lab::scenario::{Distribution, Duration};
@@ -112,8 +113,8 @@ pub fn convert(distribution: &Distribution, kind: &str) -> Option<Distribution> 
     })
 }
 
-/// Returns a rough central value (ns), which is the median or the mean for most kinds.
-pub fn typical_value(distribution: &Distribution) -> u64 {
+/// Returns a rough central value, which is the median or the mean for most kinds.
+pub fn typical_value(distribution: &Distribution) -> Nanos {
     match distribution {
         Distribution::Constant(value) => value.nanos(),
         Distribution::Uniform { min, max } => min.nanos() / 2 + max.nanos() / 2,

@@ -3,6 +3,7 @@
 //! The *cursor* is the simulated time on display (ns). The *lookahead* is a copy of the run that simulates
 //! ahead of it, to choose the automatic speed. The *second run* is the other run of a comparison.
 
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::run::experiment::bookmark::matches_saved_hash;
 use netsplit_lab::run::experiment::pacing::position_before;
 use netsplit_lab::{SeekTarget, capabilities_of};
@@ -183,7 +184,7 @@ impl Session {
                 [checks.violations(), checks.invariant_violation_marks()]
                     .iter()
                     .flatten()
-                    .map(|(_, time)| *time),
+                    .map(|EventMark { time, .. }| *time),
             );
             netsplit_lab::small::sort_by_key(&mut times, |time| *time);
             times.dedup();
@@ -214,10 +215,10 @@ impl Session {
         let target = if direction == Direction::Backward {
             position_before(self.experiment(), pending.map_or(self.event_count(), |(event, _)| event))
         } else {
-            pending.map(|(event, time)| (event + 1, time))
+            pending.map(|(event, time)| EventMark { event: event + 1, time })
         };
         self.cancel_seek();
-        if let Some((event, time)) = target {
+        if let Some(EventMark { event, time }) = target {
             self.seek_toward(SeekTarget::Event(event), time, EVENTS_PER_EDIT);
         } else if direction == Direction::Backward {
             self.branches.current_mut().step_back();

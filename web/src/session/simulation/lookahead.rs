@@ -6,10 +6,10 @@
 
 use std::rc::Rc;
 
-use netsplit_lab::capabilities_of;
+use netsplit_lab::{Nanos, capabilities_of};
 use netsplit_lab::check::client_impact::ClientImpact;
 use netsplit_lab::scenario::{BreakpointSpec, Moment, Scenario};
-use netsplit_lab::teach::story::{self, MomentTime, PlaybackPlan};
+use netsplit_lab::teach::story::{Reached, self, MomentTime, PlaybackPlan};
 
 /// The number of events to simulate between checks of the time budget.
 const EVENTS_PER_SLICE: u64 = 1_024;
@@ -20,10 +20,10 @@ const REPLAN_FACTOR: u64 = 2;
 /// The cap on one frame's duration, so that playback does not jump after the tab was hidden (ms).
 const LONGEST_FRAME_MS: f64 = 100.0;
 
-/// The goal that a lesson is waiting for: conditions that must hold together at or after `since` (ns).
+/// The goal that a lesson is waiting for: conditions that must hold together at or after `since`.
 #[derive(Clone, Default, PartialEq)]
 pub struct WaitCondition {
-    pub since: u64,
+    pub since: Nanos,
     pub conditions: Vec<BreakpointSpec>,
 }
 
@@ -48,8 +48,8 @@ pub struct Lookahead {
     pub moment_times: Vec<MomentTime>,
     /// The number of moments that the simulation had resolved when `plan` was built.
     planned_moments: usize,
-    /// How far the simulation had advanced when `plan` was built (ns).
-    planned_until: u64,
+    /// How far the simulation had advanced when `plan` was built.
+    planned_until: Nanos,
     /// Whether the simulation has finished or reached its limit.
     pub complete: bool,
 }
@@ -109,7 +109,7 @@ impl Lookahead {
     /// Updates the moment times and the plan from the simulation. Returns `true` if the plan was rebuilt.
     fn collect_results(&mut self, mut done: bool) -> bool {
         // A finished simulation has no position, and counts as having covered all of time.
-        let (simulated_until, events) = self.simulation.reached().unwrap_or((u64::MAX, 0));
+        let Reached { time: simulated_until, events } = self.simulation.reached().unwrap_or(Reached { time: u64::MAX, events: 0 });
         if events > MAX_EVENTS {
             self.simulation.stop();
             done = true;
@@ -136,8 +136,8 @@ impl Lookahead {
         true
     }
 
-    /// Simulates for up to `budget_ms` to find the time at which the story starts (ns).
-    pub fn find_start(&mut self, budget_ms: f64, clock: &dyn Fn() -> f64) -> Option<u64> {
+    /// Simulates for up to `budget_ms` to find the time at which the story starts.
+    pub fn find_start(&mut self, budget_ms: f64, clock: &dyn Fn() -> f64) -> Option<Nanos> {
         let start = clock();
         let mut done = false;
         while !done && self.simulation.opening_time().is_none() && clock() - start < budget_ms {
@@ -147,14 +147,14 @@ impl Lookahead {
         self.simulation.opening_time()
     }
 
-    /// Returns the cursor (ns) after a frame that lasted `wall_ms`, or `None` if the plan does not cover `now`.
-    pub fn next_cursor(&self, now: u64, wall_ms: f64) -> Option<u64> {
+    /// Returns the cursor after a frame that lasted `wall_ms`, or `None` if the plan does not cover `now`.
+    pub fn next_cursor(&self, now: Nanos, wall_ms: f64) -> Option<Nanos> {
         self.plan.speed(now)?;
         Some(self.plan.time_after(now, wall_ms.clamp(0.0, LONGEST_FRAME_MS) / 1e3))
     }
 
-    /// Returns the next time to show with reduced motion, which plays the run as a series of stills (ns).
-    pub fn next_still_frame(&self, now: u64) -> u64 {
+    /// Returns the next time to show with reduced motion, which plays the run as a series of stills.
+    pub fn next_still_frame(&self, now: Nanos) -> Nanos {
         self.plan.next_still(now)
     }
 
@@ -168,8 +168,8 @@ impl Lookahead {
         self.planned_moments == self.moment_times.len()
     }
 
-    /// Returns the moments that occur, each as its index in the scenario and its time (ns).
-    pub fn moments(&self) -> impl DoubleEndedIterator<Item = (usize, u64)> {
+    /// Returns the moments that occur, each as its index in the scenario and its time.
+    pub fn moments(&self) -> impl DoubleEndedIterator<Item = (usize, Nanos)> {
         self.moment_times.iter().enumerate().filter_map(|(index, time)| Some((index, time.at()?)))
     }
 
@@ -180,13 +180,13 @@ impl Lookahead {
         Some(MomentCue { index, upcoming: time > now })
     }
 
-    /// Returns the time of the last moment before `now` (ns).
-    pub fn moment_before(&self, now: u64) -> Option<u64> {
+    /// Returns the time of the last moment before `now`.
+    pub fn moment_before(&self, now: Nanos) -> Option<u64> {
         self.moments().map(|(_, time)| time).rfind(|time| *time < now)
     }
 
-    /// Returns the time of the first known moment after `now` (ns).
-    pub fn moment_after(&self, now: u64) -> Option<u64> {
+    /// Returns the time of the first known moment after `now`.
+    pub fn moment_after(&self, now: Nanos) -> Option<u64> {
         self.moments().map(|(_, time)| time).find(|time| *time > now)
     }
 
@@ -209,8 +209,8 @@ impl Lookahead {
         self.simulation.client_impact()
     }
 
-    /// Returns the time at which the story starts (ns), or 0 if it is not known yet.
-    pub fn start_time(&self) -> u64 {
+    /// Returns the time at which the story starts, or 0 if it is not known yet.
+    pub fn start_time(&self) -> Nanos {
         let fixed_start = || Some(story::opening_time(self.moment_times.first()?.at()?));
         self.simulation.opening_time().or_else(fixed_start).unwrap_or(0)
     }
@@ -264,7 +264,7 @@ mod tests {
         }
     }
 
-    /// Plays until the time `until` (ns), resuming after any pause, and returns the viewing time (s).
+    /// Plays until the time `until`, resuming after any pause, and returns the viewing time (s).
     fn play_until(session: &mut Session, until: u64) -> f64 {
         let mut frames = 0;
         while session.now() < until && !session.finished() {

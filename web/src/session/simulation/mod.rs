@@ -35,6 +35,7 @@ mod story;
 #[cfg(test)]
 mod tests;
 
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::catalog::defaults::step_interval;
 use netsplit_lab::present::frame::{FrameUpdate, inspect_node, locate_key, update_frame};
 use netsplit_lab::present::node_diff::{NodeDiff, last_node_diff};
@@ -108,8 +109,8 @@ pub struct Session {
     pub original_story: Option<Box<Scenario>>,
     /// The system's message types.
     pub legend: Vec<LegendEntry>,
-    /// The id and label of each timeline lane.
-    pub lanes: Vec<(String, String)>,
+    /// The id of each timeline lane.
+    pub lanes: Vec<Labeled<String>>,
     /// The kinds of violation that have already paused playback. Each kind pauses it only once.
     reported_kinds: Vec<&'static str>,
     /// The explanation for the latest pause at a violation.

@@ -1,6 +1,6 @@
 //! Follows a story's moments: the current caption, stepping between moments, and the time to read each one.
 
-use netsplit_lab::gallery;
+use netsplit_lab::{Nanos, gallery};
 use netsplit_lab::scenario::{Ending, Scenario, Spotlight};
 use netsplit_lab::teach::story::{opening_time, reading_seconds};
 
@@ -17,8 +17,8 @@ pub struct Narration {
     pub is_visible: bool,
     /// Whether the story is being written. Its links and files then open at its start, and at its own pace.
     pub is_edited: bool,
-    /// The time of the moment at which playback last rested (ns).
-    rested_at: Option<u64>,
+    /// The time of the moment at which playback last rested.
+    rested_at: Option<Nanos>,
     /// The remaining length of that rest (wall-clock ms).
     reading_ms_left: f64,
     /// Whether the user has been given control at the cursor's position.
@@ -48,8 +48,8 @@ impl Session {
         self.moment_at_cursor().is_some() && (!self.playback.playing || self.is_resting())
     }
 
-    /// Returns the time of the caption's moment, if the cursor has moved past it (ns).
-    pub fn past_moment_time(&self) -> Option<u64> {
+    /// Returns the time of the caption's moment, if the cursor has moved past it.
+    pub fn past_moment_time(&self) -> Option<Nanos> {
         self.lookahead.as_ref()?.moment_before(self.now()).filter(|_| self.moment_at_cursor().is_none())
     }
 

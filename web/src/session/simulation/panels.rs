@@ -1,5 +1,7 @@
 //! The snapshot of the run that the panels display.
 
+use netsplit_lab::run::experiment::statistics;
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::check::failures::{self, Startup};
 use netsplit_lab::check::remedy::Remedy;
 use netsplit_lab::present::titles::{described_faults, with_titles};
@@ -22,20 +24,6 @@ pub enum ViolationKind {
     Consistency,
     /// The nodes' internal state broke one of the system's invariants.
     Invariant,
-}
-
-/// The position of a violation in the run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct EventMark {
-    pub event: u64,
-    pub time: u64,
-}
-
-impl EventMark {
-    /// Converts the `(event, time)` pairs that [`Experiment`] returns.
-    pub fn from_pairs(pairs: Vec<(u64, u64)>) -> Vec<Self> {
-        pairs.into_iter().map(|(event, time)| Self { event, time }).collect()
-    }
 }
 
 /// The grade of each consistency violation and each invariant violation, in the order of their marks.
@@ -140,8 +128,8 @@ impl Session {
             startup,
             // The home page shows no verdicts.
             consistency: if_loaded!(part::VIEWER, experiment.checks().consistency()),
-            violations: EventMark::from_pairs(experiment.checks().violations()),
-            invariant_violations: EventMark::from_pairs(experiment.checks().invariant_violation_marks()),
+            violations: experiment.checks().violations(),
+            invariant_violations: experiment.checks().invariant_violation_marks(),
             grades: if_loaded!(part::VIEWER, Grades::of(experiment)),
             remedy: if_loaded!(part::VIEWER, experiment.checks().remedy()),
             warnings: if_loaded!(
@@ -172,7 +160,7 @@ impl Session {
 pub fn operation_counts(experiment: &Experiment, startup: Option<Startup>) -> OperationCounts {
     let tally = experiment.tally();
     let finished = experiment.finished();
-    let (ok, failed, overdue) = experiment.operation_counts();
+    let statistics::OperationCounts { ok, failed, overdue } = experiment.operation_counts();
     let (window_ok, window_failed, window_overdue) = if finished {
         (ok, failed, overdue)
     } else {

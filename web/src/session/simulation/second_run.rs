@@ -3,7 +3,9 @@
 //!
 //! A run's *cursor* is the simulated time on display, and its *frontier* is the latest time simulated so far.
 
-use netsplit_lab::batch::compare::{
+use netsplit_lab::i18n::labeled::Labeled;
+use netsplit_lab::run::marks::EventMark;
+use netsplit_lab::batch::compare::{PerRun, 
     Comparison, LatencyCurve, MetricComparison, VerdictComparison, default_titles,
 };
 use netsplit_lab::catalog::declarations::catalog;
@@ -14,34 +16,21 @@ use netsplit_lab::{
 };
 use netsplit_on_demand::{on_demand, part};
 
-use super::panels::{EventMark, Grades, ViolationKind};
+use super::panels::{Grades, ViolationKind};
 use super::stops::{CHECKER_STEPS_PER_FRAME, StopReason};
 use super::{EVENTS_PER_CHUNK, Session};
 use crate::session::settings::difference::Difference;
 use crate::session::settings::params::{self, Section};
 
-/// One value for each of the two compared runs: A is the main run, B the second one.
-#[derive(Clone, Debug)]
-pub struct Pair<T> {
-    pub a: T,
-    pub b: T,
-}
-
-impl<T> From<(T, T)> for Pair<T> {
-    fn from((a, b): (T, T)) -> Self {
-        Self { a, b }
-    }
-}
-
 /// The run that the main run is compared with.
 pub struct SecondRun {
     experiment: Experiment,
     /// The display names of both runs.
-    pub titles: Pair<String>,
+    pub titles: PerRun<String>,
     /// The system's message types.
     pub legend: Vec<LegendEntry>,
-    /// The id and label of each timeline lane.
-    pub lanes: Vec<(String, String)>,
+    /// The id of each timeline lane.
+    pub lanes: Vec<Labeled<String>>,
     /// The kinds of violation in this run that have already paused playback.
     reported_kinds: Vec<&'static str>,
     /// The time up to which violations have been considered for a pause.
@@ -70,7 +59,7 @@ impl Session {
     /// Returns both runs, for queries about their differences.
     pub fn both_runs(&self) -> Option<Comparison<'_>> {
         let second_run = self.second_run.as_ref()?;
-        let titles = (second_run.titles.a.as_str(), second_run.titles.b.as_str());
+        let titles = PerRun { a: second_run.titles.a.as_str(), b: second_run.titles.b.as_str() };
         Some(Comparison { a: self.branches.current(), b: &second_run.experiment, titles })
     }
 
@@ -121,9 +110,9 @@ impl Session {
         let title = self.branches.compare().map(|compare| compare.title.clone()).unwrap_or_default();
         let experiment =
             self.branches.compared_experiment(self.second_run.as_ref().map(SecondRun::experiment))?;
-        let mut titles = Pair::from(default_titles(self.branches.current(), &experiment));
+        let mut titles = default_titles(self.branches.current(), &experiment);
         if let Some(specific) =
-            self.difference_titles(&experiment).map(Pair::from).filter(|titles| !titles.a.is_empty())
+            self.difference_titles(&experiment).filter(|titles| !titles.a.is_empty())
         {
             titles = specific;
         }
@@ -147,7 +136,7 @@ impl Session {
 
     /// Returns titles for two runs of the same algorithm, based on their branch, node count or differing
     /// parameter.
-    fn difference_titles(&self, other: &Experiment) -> Option<(String, String)> {
+    fn difference_titles(&self, other: &Experiment) -> Option<PerRun<String>> {
         let (a, b) = (self.branches.current().document(), other.document());
         let algorithm = params::algorithm_of(catalog(), a)?;
         Some(match self.difference()? {
@@ -155,11 +144,11 @@ impl Session {
             Difference::Branch(name) => {
                 let current =
                     self.branches.list().into_iter().find(|branch| branch.id == self.branches.current_id());
-                (branch_title(&current?.name), name)
+                PerRun { a: branch_title(&current?.name), b: name }
             }
             Difference::Nodes => {
                 let nodes = |scenario| translate_count("count-nodes", algorithm.node_count(scenario).into());
-                (nodes(a), nodes(b))
+                PerRun { a: nodes(a), b: nodes(b) }
             }
             Difference::Param(id) => {
                 let describe = |scenario| {
@@ -168,7 +157,7 @@ impl Session {
                     Some((decl.label, value))
                 };
                 let ((label, first), (_, second)) = (describe(a)?, describe(b)?);
-                (format!("{label} = {first}"), second)
+                PerRun { a: format!("{label} = {first}"), b: second }
             }
         })
     }
@@ -268,7 +257,7 @@ impl Session {
     pub fn second_run_finding_at_cursor(&self) -> Option<String> {
         let experiment = &self.second_run.as_ref()?.experiment;
         let now = self.now();
-        let index_at_cursor = |marks: Vec<(u64, u64)>| marks.iter().position(|(_, time)| *time == now);
+        let index_at_cursor = |marks: Vec<EventMark>| marks.iter().position(|mark| mark.time == now);
         let (index, kind) = match index_at_cursor(experiment.checks().violations()) {
             Some(index) => (index, ViolationKind::Consistency),
             None => {
@@ -317,12 +306,12 @@ impl Session {
             amounts: both.b.time_series().amounts(),
             chart_values,
             charts,
-            latency_curves: both.curves().into(),
+            latency_curves: both.curves(),
             rows: both.rows(),
             verdicts: both.verdicts(),
-            consistency: Pair { a: both.a.checks().consistency(), b: both.b.checks().consistency() },
-            violations: EventMark::from_pairs(both.b.checks().violations()),
-            invariant_violations: EventMark::from_pairs(both.b.checks().invariant_violation_marks()),
+            consistency: PerRun { a: both.a.checks().consistency(), b: both.b.checks().consistency() },
+            violations: both.b.checks().violations(),
+            invariant_violations: both.b.checks().invariant_violation_marks(),
             grades: Grades::of(both.b),
             missed_faults: both.missed_faults(),
             dropped_settings: both.dropped_settings(),
@@ -335,7 +324,7 @@ impl Session {
 /// A snapshot of the comparison for the panels.
 pub struct ComparisonResults {
     /// The display names of both runs.
-    pub titles: Pair<String>,
+    pub titles: PerRun<String>,
     /// The intervals in the second run's timeline lanes.
     pub bands: Vec<Band>,
     /// The second run's timeline lanes that plot a quantity.
@@ -345,13 +334,13 @@ pub struct ComparisonResults {
     /// For each chart, the values of both runs at the cursor.
     pub chart_values: Vec<Vec<Option<f64>>>,
     /// The latency distribution of each run.
-    pub latency_curves: Pair<LatencyCurve>,
+    pub latency_curves: PerRun<LatencyCurve>,
     /// Summary metrics of both runs.
     pub rows: Vec<MetricComparison>,
     /// Each property's verdicts, and its outcome in each run.
     pub verdicts: Vec<(VerdictComparison, [Option<Grade>; 2])>,
     /// The checker's verdict on each run's client history.
-    pub consistency: Pair<Option<Consistency>>,
+    pub consistency: PerRun<Option<Consistency>>,
     /// The second run's consistency violations.
     pub violations: Vec<EventMark>,
     /// The second run's invariant violations.

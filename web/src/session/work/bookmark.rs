@@ -3,7 +3,7 @@
 //! A stored bookmark has five lines: its link, its position, the gallery id of its scenario (or nothing), the
 //! language of its title, and the title.
 
-use netsplit_lab::gallery;
+use netsplit_lab::{Nanos, gallery};
 use netsplit_lab::i18n::text::language;
 use netsplit_lab::scenario::json;
 use netsplit_lab::scenario::limits::LESSON_STEPS;
@@ -32,8 +32,8 @@ pub(crate) enum Position {
     Lesson { number: u64, step: u64, step_count: u64 },
     /// Whichever lesson comes next.
     Course,
-    /// The cursor's time (ns).
-    Run { time: u64 },
+    /// The cursor's time.
+    Run { time: Nanos },
     /// A saved [`Item`].
     Item,
 }

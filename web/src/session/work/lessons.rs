@@ -7,6 +7,7 @@
 
 use std::fmt::Write as _;
 
+use netsplit_lab::Nanos;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::limits::LESSON_STEPS;
 use netsplit_lab::teach::lesson::{Lesson, built_in_id, content_hash};
@@ -17,8 +18,8 @@ use super::former_keys::{key_for_title, lesson_for_key};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Score {
     pub faults: usize,
-    /// Simulated time from the start of the step to the goal (ns).
-    pub time: u64,
+    /// Simulated time from the start of the step to the goal.
+    pub time: Nanos,
 }
 
 /// The progress in one lesson.

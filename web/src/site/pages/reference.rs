@@ -2,6 +2,7 @@
 //!
 //! The page never calls it, so a release build removes it before it optimizes the module.
 
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::catalog::declarations::{algorithm_index, catalog};
 use netsplit_lab::catalog::guarantees::guarantees;
 use netsplit_lab::scenario::Scenario;
@@ -58,7 +59,7 @@ fn describe_algorithm(pattern: &str, id: &str, folder: &str) -> Option<Value> {
 
 /// Returns the figure for a system's page, with its first key setting as a control.
 fn figure(id: &str, scenario: &Scenario) -> Option<String> {
-    let (control, _) = Export::new(scenario).ok()?.controls().into_iter().next()?;
+    let Labeled { value: control, .. } = Export::new(scenario).ok()?.controls().into_iter().next()?;
     Some(format!(
         "system: {id}\nfigure:\n  controls: [{}]\n  clickable: true\n  caption: true\n",
         control.set

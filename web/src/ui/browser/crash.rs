@@ -2,6 +2,7 @@
 
 use std::cell::RefCell;
 
+use netsplit_lab::Nanos;
 use netsplit_lab::i18n::text::translate;
 use wasm_bindgen::JsValue;
 use web_sys::Element;
@@ -28,8 +29,8 @@ pub fn show_startup_error(parts: &[&str]) {
 struct CrashContext {
     /// The suffix of the run's link.
     link: String,
-    /// The cursor's time (ns) as of the latest frame.
-    cursor: u64,
+    /// The cursor's time as of the latest frame.
+    cursor: Nanos,
 }
 
 thread_local! {

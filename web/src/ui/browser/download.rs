@@ -1,5 +1,6 @@
 //! Copying to the clipboard and saving files.
 
+use netsplit_lab::stage::Size;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::*;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement};
@@ -124,8 +125,8 @@ pub fn download_png(source: &HtmlCanvasElement, background: &str, file_name: &st
 }
 
 /// Downloads an SVG document as a PNG with `ratio` pixels per unit of `size`. Returns whether the export started.
-pub fn download_svg_as_png(svg: &str, size: (f64, f64), ratio: f64, file_name: &str) -> bool {
-    let Some((canvas, context)) = new_canvas(size, ratio) else { return false };
+pub fn download_svg_as_png(svg: &str, size: Size, ratio: f64, file_name: &str) -> bool {
+    let Some((canvas, context)) = new_canvas((size.width, size.height), ratio) else { return false };
     let (image, file_name) = (Image::new(), file_name.to_owned());
     image.set_src(&format!(
         "data:image/svg+xml;charset=utf-8,{}",
@@ -133,7 +134,7 @@ pub fn download_svg_as_png(svg: &str, size: (f64, f64), ratio: f64, file_name: &
     ));
     on_settled(&image.decode(), move |decoded| {
         if decoded.is_some() {
-            context.unchecked_into::<Painter>().draw_image(&image, 0.0, 0.0, size.0, size.1);
+            context.unchecked_into::<Painter>().draw_image(&image, 0.0, 0.0, size.width, size.height);
             save_canvas(&canvas, file_name);
         }
     });

@@ -4,7 +4,7 @@
 //! `{cursor}{link}\n{steps}`, because several entries can share a run, and an entry cannot be changed once the user
 //! has left it. The entry's own link stands in if the storage is blocked or has dropped the run.
 
-use netsplit_lab::small;
+use netsplit_lab::{Nanos, small};
 use wasm_bindgen::JsValue;
 use web_sys::Storage;
 
@@ -19,8 +19,8 @@ pub struct SavedRun {
     pub history_id: String,
     /// The run's link, from its `#` on.
     pub link: String,
-    /// The cursor's time (ns).
-    pub cursor: Option<u64>,
+    /// The cursor's time.
+    pub cursor: Option<Nanos>,
     /// The undo and redo steps, or an empty string.
     pub steps: String,
 }

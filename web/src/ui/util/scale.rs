@@ -1,5 +1,6 @@
 //! Chooses round ticks and ranges for time axes.
 
+use netsplit_lab::Nanos;
 use netsplit_lab::stage::chart::round_step;
 
 /// A hard limit on the result of [`time_ticks`].
@@ -8,8 +9,8 @@ const MAX_TIME_TICKS: usize = 64;
 const CLOCK_STEPS: [f64; 15] =
     [0.25, 0.5, 1.0, 2.0, 5.0, 10.0, 30.0, 60.0, 240.0, 480.0, 1440.0, 2880.0, 10_080.0, 20_160.0, 40_320.0];
 
-/// Returns ticks at round times between `from` and `to` (ns), about `max_steps` of them at most.
-pub fn time_ticks(from: u64, to: u64, max_steps: usize) -> Vec<u64> {
+/// Returns ticks at round times between `from` and `to`, about `max_steps` of them at most.
+pub fn time_ticks(from: Nanos, to: Nanos, max_steps: usize) -> Vec<u64> {
     let range = to.saturating_sub(from) as f64;
     let minute = 60e9;
     // Steps above 10 s follow the clock (15 s, 30 s, 1 min) instead of powers of ten.

@@ -2,6 +2,8 @@
 
 use std::iter::once;
 
+use netsplit_lab::i18n::labeled::Labeled;
+use netsplit_lab::present::frame::FactFrame;
 use netsplit_lab::NodeFrame;
 use netsplit_lab::i18n::text::{from_english, raw_message, translate};
 use netsplit_lab::present::breakpoint_choices::{
@@ -18,8 +20,8 @@ use crate::session::simulation::Session;
 use crate::ui::widgets::controls::{dropdown, input_value, option};
 use crate::ui::widgets::dom::{El, el, fragment};
 
-/// The options of a dropdown, as pairs of a value and its translated label.
-type Choices = Vec<(String, String)>;
+/// The options of a dropdown.
+type Choices = Vec<Labeled<String>>;
 
 /// Renders a dropdown for the kind of breakpoint, the fields for that kind, and the buttons.
 pub(super) fn breakpoint_form(run: &Run, dispatch: &Callback<Intent>) -> El {
@@ -81,7 +83,7 @@ impl Form<'_> {
                     .child(self.text_input(FormField::Threshold, "breaks-limit", "10".to_owned()))
             }
             BreakpointKind::Promise => {
-                let prompt = (String::new(), raw_message("breaks-choose").to_owned());
+                let prompt = Labeled { value: String::new(), label: raw_message("breaks-choose").to_owned() };
                 let promises = once(prompt).chain(promise_choices(experiment)).collect();
                 fragment()
                     .child(self.select(FormField::Promise, "break-of-promise", promises))
@@ -97,14 +99,14 @@ impl Form<'_> {
     fn event_fields(&self) -> El {
         let mut events = translated_choices(&EVENT_OPTIONS);
         // The option for the arrival of a message type has the value "m" followed by the type's index.
-        for (index, label) in message_choices(self.session.experiment()) {
-            events.push((format!("m{index}"), translate("breaks-arrives", &[("what", label)])));
+        for Labeled { value: index, label } in message_choices(self.session.experiment()) {
+            events.push(Labeled { value: format!("m{index}"), label: translate("breaks-arrives", &[("what", label)]) });
         }
         // A breakpoint on a message type cannot be limited to one node.
         let is_message = self.value(FormField::Event).starts_with('m');
         let node_select = (!is_message).then(|| {
             let mut nodes = self.node_choices();
-            nodes.insert(0, (String::new(), raw_message("breaks-any-node").to_owned()));
+            nodes.insert(0, Labeled { value: String::new(), label: raw_message("breaks-any-node").to_owned() });
             self.select(FormField::Node, "label-node", nodes)
         });
         fragment().child(self.select(FormField::Event, "label-event", events)).child(node_select)
@@ -115,10 +117,10 @@ impl Form<'_> {
     fn fact_fields(&self) -> El {
         let node = self.value(FormField::Node).parse().unwrap_or(0);
         let facts = fact_choices(self.session.experiment(), node);
-        let selected_fact = facts.iter().find(|(label, _)| label == self.value(FormField::FactLabel));
+        let selected_fact = facts.iter().find(|FactFrame { label, .. }| label == self.value(FormField::FactLabel));
         let placeholder =
-            selected_fact.map(|(_, value)| translate("breaks-now", &[("value", from_english(value))]));
-        let labels = facts.iter().map(|(label, _)| (label.clone(), fact_label(label))).collect();
+            selected_fact.map(|FactFrame { value, .. }| translate("breaks-now", &[("value", from_english(value))]));
+        let labels = facts.iter().map(|FactFrame { label, .. }| Labeled { value: label.clone(), label: fact_label(label) }).collect();
         fragment()
             .child(self.select(FormField::Node, "label-node", self.node_choices()))
             .child(self.select(FormField::FactLabel, "breaks-label", labels))
@@ -134,12 +136,12 @@ impl Form<'_> {
             .nodes
             .iter()
             .filter(is_listed)
-            .map(|node| (node.id.to_string(), node.name.clone()))
+            .map(|node| Labeled { value: node.id.to_string(), label: node.name.clone() })
             .collect()
     }
 
     fn select(&self, field: FormField, label_id: &'static str, choices: Choices) -> El {
-        let options = choices.into_iter().map(|(value, label)| {
+        let options = choices.into_iter().map(|Labeled { value, label }| {
             let is_selected = value == self.value(field);
             option(value, label, is_selected)
         });
@@ -176,5 +178,5 @@ impl Form<'_> {
 
 /// Turns pairs of a value and a message id into [`Choices`].
 fn translated_choices(options: &[(&str, &str)]) -> Choices {
-    options.iter().map(|(value, message_id)| ((*value).to_owned(), translate(message_id, &[]))).collect()
+    options.iter().map(|(value, message_id)| Labeled { value: (*value).to_owned(), label: translate(message_id, &[]) }).collect()
 }

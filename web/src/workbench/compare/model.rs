@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use netsplit_lab::Frame;
+use netsplit_lab::{Nanos, Frame};
 use netsplit_lab::batch::compare::describe_divergence;
 use netsplit_lab::i18n::text::translate;
 use serde_json::Value;
@@ -39,9 +39,9 @@ pub enum CompareMsg {
     SetValue(Value),
     /// Seeks to the first event at which the runs differ.
     GoToDivergence,
-    /// Seeks to one of run B's violations, which occurs at `time` (ns). `index` counts the violations of
+    /// Seeks to one of run B's violations, which occurs at `time`. `index` counts the violations of
     /// that `kind`.
-    GoToFinding { index: usize, kind: ViolationKind, time: u64 },
+    GoToFinding { index: usize, kind: ViolationKind, time: Nanos },
     /// A click on run B's stage, relative to its top left corner (px).
     ClickStage { x: f64, y: f64 },
 }

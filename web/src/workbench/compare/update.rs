@@ -1,5 +1,6 @@
 //! Handles comparison messages and draws run B's stage.
 
+use netsplit_lab::stage::Areas;
 use netsplit_lab::present::frame::{FrameUpdate, update_frame};
 use netsplit_lab::present::stage::stage_snapshot_with_selection;
 use netsplit_on_demand::{on_demand, part};
@@ -72,7 +73,7 @@ pub fn draw_second_stage(
     let has_same_size =
         (first.bounds.width - size.0).abs() < 2.0 && (first.bounds.height - size.1).abs() < 2.0;
     framing.shared_areas =
-        (has_same_size && !first.is_board_only).then_some((first.map_area, first.board_area));
+        (has_same_size && !first.is_board_only).then_some(Areas { map: first.map_area, board: first.board_area });
     let overlay = Overlay {
         picked_nodes: first_overlay.picked_nodes.clone(),
         tool_targets_nodes: first_overlay.tool_targets_nodes,

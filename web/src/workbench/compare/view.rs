@@ -2,6 +2,7 @@
 //!
 //! Run A is the open run. Run B, the session's `second_run`, differs from it in one setting.
 
+use netsplit_lab::present::frame::QueueFrame;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, ParamDecl, ParamKind, PatternDecl};
 use netsplit_lab::{Frame, NodeFrame};
@@ -245,7 +246,7 @@ fn option_label(decl: &ParamDecl, text: &str) -> String {
 
 /// Names the server with the longest queue. The note is empty if no requests are waiting.
 fn longest_queue_note(frame: &Frame) -> El {
-    let queue_length = |node: &NodeFrame| node.queue.map_or(0, |(_, waiting, _)| waiting);
+    let queue_length = |node: &NodeFrame| node.queue.map_or(0, |QueueFrame { waiting, .. }| waiting);
     let longest = frame.nodes.iter().filter(|node| !node.client).max_by_key(|node| queue_length(node));
     let text = match longest.filter(|node| queue_length(node) > 0) {
         Some(node) => translate(

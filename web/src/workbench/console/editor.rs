@@ -1,6 +1,6 @@
 //! The draft of a script in the dialog that edits it.
 
-use netsplit_lab::run::script::{ScriptFormat, Statement};
+use netsplit_lab::run::script::{InvalidAction, ScriptFormat, Statement};
 use netsplit_lab::scenario::Scenario;
 
 use super::entry::Field;
@@ -91,7 +91,7 @@ impl Editor {
         let mut edited = scenario.clone();
         format.set_setup(&mut edited, self.setup.trim());
         format.set_statements(&mut edited, &statements, &times);
-        format.check_together(&edited).map_err(|(action, reason)| {
+        format.check_together(&edited).map_err(|InvalidAction { index: action, reason }| {
             // The statements are the last actions.
             let index = (action + fields.len()).checked_sub(edited.actions.len());
             (Some(index.map_or(Field::Setup, |index| fields[index])), reason)

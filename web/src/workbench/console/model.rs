@@ -1,7 +1,8 @@
 //! The sessions' inputs and their history, and the scenario that results from running what was typed.
 
+use netsplit_lab::Nanos;
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::run::script::{ScriptFormat, Statement};
+use netsplit_lab::run::script::{InvalidAction, ScriptFormat, Statement};
 use netsplit_lab::scenario::Scenario;
 
 /// Each change replays the whole script at once, which has to stay fast.
@@ -59,14 +60,14 @@ pub fn check_length(count: usize) -> Result<(), String> {
     Ok(())
 }
 
-/// Adds statements for the session on `node` to the end of the script. They also follow the cursor, `now` (ns), so that
+/// Adds statements for the session on `node` to the end of the script. They also follow the cursor, `now`, so that
 /// a timeout that the user has waited for still expires.
 pub fn append(
     format: ScriptFormat,
     scenario: &mut Scenario,
     node: &str,
     texts: &[String],
-    now: u64,
+    now: Nanos,
 ) -> Result<(), String> {
     let (mut times, mut statements): (Vec<u64>, Vec<Statement>) =
         format.statements(scenario).into_iter().unzip();
@@ -79,7 +80,7 @@ pub fn append(
     statements.extend(texts.iter().map(|text| Statement::new(node.to_owned(), text.clone())));
     check_length(statements.len())?;
     format.set_statements(scenario, &statements, &times);
-    format.check_together(scenario).map_err(|(action, reason)| {
+    format.check_together(scenario).map_err(|InvalidAction { index: action, reason }| {
         // The new statements are the last actions.
         refusal((action + texts.len() + 1).saturating_sub(scenario.actions.len()), texts.len(), reason)
     })

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use netsplit_lab::Nanos;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::catalogue::{Control, ParamDecl};
 use netsplit_lab::scenario::json::parse_number;
@@ -265,8 +266,8 @@ fn distribution_control(param: &ParamControl<'_>) -> El {
     fragment().child(labeled(param, body)).child(density_plot(label, &quantiles))
 }
 
-/// Plots the density of a distribution, given its quantiles (ns), and marks the p50 and p99.
-fn density_plot(label: &str, quantiles: &[u64]) -> El {
+/// Plots the density of a distribution, given its quantiles, and marks the p50 and p99.
+fn density_plot(label: &str, quantiles: &[Nanos]) -> El {
     let (width, height) = (230.0, 26.0);
     let curve = density_curve(quantiles, width, height);
     let tick_labels: Vec<&str> = curve.ticks.iter().map(|tick| tick.label.as_str()).collect();

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use netsplit_lab::catalog::redaction::shared_scenario;
 use netsplit_lab::gallery;
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::teach::lesson::{self, Attempt, Lesson, StepGrade, Submission};
+use netsplit_lab::teach::lesson::{FirstTryScore, self, Attempt, Lesson, StepGrade, Submission};
 use rayon::prelude::*;
 
 use super::sheet::{Row, Status};
@@ -182,7 +182,7 @@ fn replay(row: Row, reference: &Reference, submission: &Submission) -> Row {
     } else {
         Status::Incomplete
     };
-    let (right, questions) = attempt.first_try_score(lesson);
+    let FirstTryScore { right, questions } = attempt.first_try_score(lesson);
     let shown_steps = (1..).zip(&attempt.steps).filter(|(_, step)| step.solution_shown);
     let (faults, time) = match grades.last() {
         Some(StepGrade::Solved { faults, time }) if lesson.after.is_some() => (Some(*faults), Some(*time)),

@@ -80,7 +80,7 @@ impl Report {
         Ok(Self {
             valid: results.validity == Validity::Valid,
             seed: scenario.seed.value(),
-            node_count: scenario.system.nodes.unwrap_or(experiment.instance().algorithm().nodes.2),
+            node_count: scenario.system.nodes.unwrap_or(experiment.instance().algorithm().nodes.default),
             recorded: scenario.system.recording.is_some(),
             faults: scenario.faults.len(),
             witness: if node_errors.is_empty() { find_witness(experiment, &results) } else { Vec::new() },

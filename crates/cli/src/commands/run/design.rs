@@ -95,7 +95,7 @@ pub(super) fn write_parts(design: &DesignReport, out: &mut String) {
     let _ = writeln!(out, "  whole run: {}", design.summary);
     // If there is only one incident, the summary already describes it.
     let candidates = if design.incidents.len() > 1 { &design.incidents[..] } else { &[] };
-    let mut others = candidates.iter().filter(|incident| !design.summary.contains(&incident.summary));
+    let mut others = candidates.iter().filter(|incident| !incident.is_in_run_summary);
     for incident in others.by_ref().take(MAX_LISTED_INCIDENTS) {
         let _ = writeln!(out, "    {}", incident.summary);
     }

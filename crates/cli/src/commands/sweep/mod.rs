@@ -12,7 +12,7 @@ use std::ops::Range;
 use std::path::PathBuf;
 
 use clap::Args;
-use netsplit_lab::batch::sweep::{self, Rate, SeedResult, Sweep};
+use netsplit_lab::batch::sweep::{ConfidenceInterval, self, Rate, SeedResult, Sweep};
 use netsplit_lab::scenario::{Problems, Scenario};
 use netsplit_lab::{Experiment, Grade, Options};
 use rayon::prelude::*;
@@ -206,7 +206,7 @@ fn format_table(summary: &Sweep) -> String {
         "", "seeds", "mean", "median", "95% CI of the median", "p90", "p99", "p99.9", "max"
     );
     for (metric, stats) in &summary.spreads {
-        let (low, high) = stats.median_ci95;
+        let ConfidenceInterval { low, high } = stats.median_ci95;
         let interval = format!("{low:.3} – {high:.3}");
         let _ = writeln!(
             out,

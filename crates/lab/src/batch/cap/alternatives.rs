@@ -7,7 +7,7 @@
 //!
 //! A *pattern* is a family of systems that solve the same problem, such as leader election.
 
-use netsplit_protocols::registry::{self, Algorithm, PATTERNS, Pattern};
+use netsplit_protocols::registry::{ServerCount, self, Algorithm, PATTERNS, Pattern};
 use netsplit_scenario::{Params, Scenario};
 use netsplit_sim::declare::{Aspect, Kind, Promise};
 
@@ -145,8 +145,7 @@ fn parameter_variants(algorithm: &'static Algorithm, base: &Scenario) -> Vec<Can
         match param.kind {
             Kind::Choice(options) => {
                 for option in options {
-                    let option_id = option.0;
-                    add_variant(&labels::param_option(algorithm, param, *option), option_id.into());
+                                        add_variant(&labels::param_option(algorithm, param, option), (*option).into());
                 }
             }
             Kind::Bool(_) => {
@@ -165,11 +164,11 @@ fn other_systems(base_algorithm: &Algorithm, base: &Scenario) -> Vec<Candidate> 
     // Sharding is about distributing many keys, not about the guarantees for one key.
     let other_patterns =
         PATTERNS.iter().filter(|pattern| !is_base_pattern(pattern) && pattern.id != "sharding");
-    let (_, _, default_node_count) = base_algorithm.nodes;
+    let ServerCount { default: default_node_count, .. } = base_algorithm.nodes;
     let mut candidates = Vec::new();
     for pattern in PATTERNS.iter().filter(is_base_pattern).chain(other_patterns) {
         for algorithm in registry::algorithms_of(pattern) {
-            let is_superseded = !algorithm.superseded_by.is_empty();
+            let is_superseded = algorithm.superseded_by.is_some();
             if algorithm.id == base.system.algorithm
                 || is_superseded
                 || !is_compatible(algorithm, base_algorithm)

@@ -8,25 +8,27 @@
 use netsplit_checker::staleness::{self, Replica};
 use netsplit_checker::{Call, Event, Outcome, Record};
 use netsplit_scenario::Scenario;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
 
+use crate::run::marks::Period;
 use crate::batch::cap::probe::{MAX_RESPONSE_TIME, probe};
-use crate::batch::cap::{FaultFreeStats, GivenUp, Impact, Measurement, PartitionCost};
+use crate::batch::cap::{ViolationRate, FaultFreeStats, GivenUp, Impact, Measurement, PartitionCost};
 use crate::catalog::ids::FaultType;
 use crate::check::client_impact::client_impact;
 use crate::i18n::labels;
 use crate::run::experiment::bookmark::default_opening_time;
 use crate::run::experiment::{Experiment, Options};
 
-/// The minimum time to keep running after a partition heals, or to observe one that never does (ns).
-const OBSERVATION_TIME: u64 = 10_000_000_000;
-/// The minimum length of a measurement (ns), unless the scenario is shorter.
-const MIN_DURATION: u64 = 15_000_000_000;
-/// The interval at which replicas are compared after a partition heals (ns).
-const CONVERGENCE_POLL_INTERVAL: u64 = 20_000_000;
-/// The time after the end of a fault that still does not count as fault-free (ns).
-const SETTLING_TIME: u64 = 2_000_000_000;
+/// The minimum time to keep running after a partition heals, or to observe one that never does.
+const OBSERVATION_TIME: Nanos = 10_000_000_000;
+/// The minimum length of a measurement, unless the scenario is shorter.
+const MIN_DURATION: Nanos = 15_000_000_000;
+/// The interval at which replicas are compared after a partition heals.
+const CONVERGENCE_POLL_INTERVAL: Nanos = 20_000_000;
+/// The time after the end of a fault that still does not count as fault-free.
+const SETTLING_TIME: Nanos = 2_000_000_000;
 /// The times at which to probe, in tenths of the partition's length.
 const PROBE_TENTHS: [u64; 3] = [1, 5, 9];
 /// The client of a request whose sender is unknown. It is on no side of any partition.
@@ -35,8 +37,8 @@ const UNKNOWN_CLIENT: u32 = u32::MAX;
 pub(super) struct MeasuredRun {
     experiment: Experiment,
     title: String,
-    /// The time at which the measurement ends (ns).
-    until: u64,
+    /// The time at which the measurement ends.
+    until: Nanos,
     partitions: Vec<PartitionCost>,
     /// The node ids on each side, indexed by partition and then by side.
     side_members: Vec<Vec<Vec<u32>>>,
@@ -50,9 +52,9 @@ pub(super) struct MeasuredRun {
 }
 
 impl MeasuredRun {
-    /// `frontier` is how far the user has run the original experiment (ns). The measurement goes at least
+    /// `frontier` is how far the user has run the original experiment. The measurement goes at least
     /// that far, and ignores partitions that start later.
-    pub(super) fn new(title: String, scenario: &Scenario, frontier: u64) -> Option<Self> {
+    pub(super) fn new(title: String, scenario: &Scenario, frontier: Nanos) -> Option<Self> {
         let experiment = Experiment::open_with(scenario, Options::LIGHTWEIGHT).ok()?;
         let duration = experiment.duration();
         let mut periods: Vec<(u64, u64)> = experiment
@@ -254,19 +256,19 @@ impl MeasuredRun {
             let document = self.experiment.document();
             let from = default_opening_time(document).max(document.workload.warm_up.0);
             let impact = client_impact(&self.experiment, from);
-            let outage = impact.outage.map(|(from, to)| to - from);
+            let outage = impact.outage.map(|Period { from, to }| to - from);
             Impact { until: self.until, sent: impact.sent, succeeded: impact.succeeded, outage }
         })
     }
 }
 
-/// A request of the scenario's workload. Times are in ns.
+/// A request of the scenario's workload.
 struct Request {
     /// The id of the node that sent it.
     client: u32,
     is_read: bool,
-    sent_at: u64,
-    succeeded_at: Option<u64>,
+    sent_at: Nanos,
+    succeeded_at: Option<Nanos>,
     is_pending: bool,
 }
 
@@ -333,7 +335,7 @@ fn fault_free_stats(
     FaultFreeStats {
         read: median(read_latencies),
         write: median(write_latencies),
-        violations: (violation_count as u64, operation_count as u64),
+        violations: ViolationRate { violations: violation_count as u64, operations: operation_count as u64 },
     }
 }
 

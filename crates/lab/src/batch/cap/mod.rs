@@ -19,8 +19,10 @@ mod alternatives;
 mod measure;
 mod probe;
 
+use netsplit_sim::time::Nanos;
 use netsplit_scenario::Scenario;
 use serde::Serialize;
+use serde_tuple::Serialize_tuple;
 
 use crate::run::experiment::Experiment;
 use alternatives::scenarios_to_compare;
@@ -57,10 +59,10 @@ pub struct Side {
 /// The effects of one partition in one run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct PartitionCost {
-    /// The start of the partition (ns).
-    pub from: u64,
-    /// The time at which it healed (ns). For a partition that never heals, the end of the observation.
-    pub to: u64,
+    /// The start of the partition.
+    pub from: Nanos,
+    /// The time at which it healed. For a partition that never heals, the end of the observation.
+    pub to: Nanos,
     /// The property that the system gave up.
     pub given_up: GivenUp,
     /// The sides, sorted by number of servers, largest first.
@@ -77,42 +79,56 @@ pub struct PartitionCost {
     /// The number of keys on which replicas differed when the partition healed. `None` if the system does not
     /// expose its replicas.
     pub differing: Option<u64>,
-    /// The time from healing until the replicas converged (ns), if they did.
-    pub converged: Option<u64>,
+    /// The time from healing until the replicas converged, if they did.
+    pub converged: Option<Nanos>,
 }
 
 impl PartitionCost {
-    /// The totals over all sides, as `(requests sent, requests that succeeded)`.
-    pub fn request_counts(&self) -> (u64, u64) {
-        (self.sides.iter().map(|side| side.sent).sum(), self.sides.iter().map(|side| side.succeeded).sum())
+    /// The totals over all sides.
+    pub fn request_counts(&self) -> RequestTotals {
+        RequestTotals { sent: self.sides.iter().map(|side| side.sent).sum(), succeeded: self.sides.iter().map(|side| side.succeeded).sum() }
     }
+}
+
+/// The clients' requests during a partition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RequestTotals {
+    pub sent: u64,
+    pub succeeded: u64,
 }
 
 /// Latency and consistency in the parts of a run that no fault affects.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct FaultFreeStats {
-    /// The median read latency (ns).
-    pub read: Option<u64>,
-    /// The median write latency (ns).
-    pub write: Option<u64>,
-    /// The operation counts, as `(violations, successful operations)`.
-    pub violations: (u64, u64),
+    /// The median read latency.
+    pub read: Option<Nanos>,
+    /// The median write latency.
+    pub write: Option<Nanos>,
+    /// How often consistency was violated.
+    pub violations: ViolationRate,
+}
+
+/// The violations among a run's successful operations.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Serialize_tuple)]
+pub struct ViolationRate {
+    pub violations: u64,
+    pub operations: u64,
 }
 
 /// The clients' experience up to the end of the measurement, faults included. The numbers are computed like
 /// those on a story's end card.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Impact {
-    /// The time up to which the run was measured (ns).
-    pub until: u64,
+    /// The time up to which the run was measured.
+    pub until: Nanos,
     /// The number of requests.
     #[serde(rename = "asked")]
     pub sent: u64,
     /// The number of requests that succeeded.
     #[serde(rename = "answered")]
     pub succeeded: u64,
-    /// The length of the longest outage (ns), if there was one.
-    pub outage: Option<u64>,
+    /// The length of the longest outage, if there was one.
+    pub outage: Option<Nanos>,
 }
 
 /// The results for one configuration.

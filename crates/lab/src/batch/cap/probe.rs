@@ -4,6 +4,7 @@
 use netsplit_checker::{Event, Outcome};
 use netsplit_protocols::parts::names;
 use netsplit_scenario::{Duration, Operation};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
 
 use crate::batch::cap::Side;
@@ -11,12 +12,12 @@ use crate::present::frame::kinds::NodeStatus;
 use crate::present::frame::{Frame, NodeFrame};
 use crate::run::experiment::Experiment;
 
-/// The longest time to wait for a response (ns).
-pub(super) const MAX_RESPONSE_TIME: u64 = 30_000_000_000;
-/// The timeout to assume if the workload has none (ns).
-const FALLBACK_TIMEOUT: u64 = 10_000_000_000;
-/// Extra time after the last retry has timed out (ns).
-const GRACE_PERIOD: u64 = 1_000_000;
+/// The longest time to wait for a response.
+pub(super) const MAX_RESPONSE_TIME: Nanos = 30_000_000_000;
+/// The timeout to assume if the workload has none.
+const FALLBACK_TIMEOUT: Nanos = 10_000_000_000;
+/// Extra time after the last retry has timed out.
+const GRACE_PERIOD: Nanos = 1_000_000;
 const MAX_PROBED_SERVERS: usize = 60;
 /// The maximum number of events to simulate in a fork.
 const FORK_EVENT_BUDGET: u64 = 2_000_000;

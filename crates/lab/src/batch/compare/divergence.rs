@@ -4,6 +4,7 @@
 //! so for different systems it would differ almost immediately. Those runs are compared event by event
 //! instead.
 
+use netsplit_sim::time::Nanos;
 use serde::Serialize;
 
 use crate::batch::compare::Comparison;
@@ -23,8 +24,8 @@ const BATCH_SIZE: u64 = 4_096;
 pub struct Divergence {
     /// The event's number, which is the same in both runs.
     pub event: u64,
-    /// The earlier of the event's times in the two runs (ns).
-    pub time: u64,
+    /// The earlier of the event's times in the two runs.
+    pub time: Nanos,
     /// A description of the event in the first run. Empty if that run ended before it. If only the event's time
     /// differs, the later run's description includes the delay.
     pub a: String,

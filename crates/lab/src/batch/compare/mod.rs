@@ -8,6 +8,7 @@ mod divergence;
 mod documents;
 mod omissions;
 
+use netsplit_sim::time::Nanos;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::{Problems, Scenario};
 use serde::Serialize;
@@ -18,14 +19,14 @@ use crate::check::promises::Scope;
 use crate::i18n::labels;
 use crate::i18n::numbers::format_decimal;
 use crate::i18n::text::translate;
-use crate::present::charts::Chart;
+use crate::present::charts::{ChartLine, Chart};
 use crate::present::charts::current::CurrentValues;
 use crate::present::report::{Metrics, Report, build_report};
 use crate::run::branches::compared_scenario;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::statistics::latency_by_outcome;
 use crate::run::experiment::stepping::Advance;
-use crate::run::recording::LatencyByOutcome;
+use crate::run::recording::{LatencyPoint, LatencyByOutcome};
 
 pub use divergence::describe_divergence;
 pub use documents::SettingDifference;
@@ -36,8 +37,8 @@ pub struct Pair {
     pub a: Experiment,
     /// The run that it is compared with.
     pub b: Experiment,
-    /// The display names of `a` and `b`.
-    pub titles: (String, String),
+    /// The runs' display names.
+    pub titles: PerRun<String>,
 }
 
 /// A borrowed view of two runs, which reports how they differ.
@@ -47,8 +48,8 @@ pub struct Comparison<'a> {
     pub a: &'a Experiment,
     /// The run that it is compared with.
     pub b: &'a Experiment,
-    /// The display names of `a` and `b`.
-    pub titles: (&'a str, &'a str),
+    /// The runs' display names.
+    pub titles: PerRun<&'a str>,
 }
 
 /// The values of one metric in both runs.
@@ -80,8 +81,15 @@ pub struct VerdictComparison {
     pub b: Option<Grade>,
 }
 
-/// A cumulative latency distribution, as points of `(latency in ms, share of operations answered by then)`.
-pub type LatencyCurve = Vec<(f64, f64)>;
+/// One value for each of the two runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PerRun<T> {
+    pub a: T,
+    pub b: T,
+}
+
+/// A cumulative latency distribution.
+pub type LatencyCurve = Vec<LatencyPoint>;
 
 impl Pair {
     /// Opens both runs of a scenario at time 0.
@@ -93,7 +101,7 @@ impl Pair {
         let first = Scenario { branches: Vec::new(), compare: None, ..scenario.clone() };
         let mut pair = Self::new(Experiment::open(&first)?, Experiment::open(&second)?);
         if let Some(compare) = scenario.compare.as_ref().filter(|compare| !compare.title.is_empty()) {
-            pair.titles.1 = compare.title.clone();
+            pair.titles.b = compare.title.clone();
         }
         Ok(pair)
     }
@@ -117,25 +125,25 @@ impl Pair {
         Advance { reached_ns: self.now(), done: is_done(&self.a) && is_done(&self.b) }
     }
 
-    /// The time that both runs have reached (ns).
-    fn now(&self) -> u64 {
+    /// The time that both runs have reached.
+    fn now(&self) -> Nanos {
         self.a.now().min(self.b.now())
     }
 
     /// Borrows both runs to compare them.
     pub fn comparison(&self) -> Comparison<'_> {
-        Comparison { a: &self.a, b: &self.b, titles: (&self.titles.0, &self.titles.1) }
+        Comparison { a: &self.a, b: &self.b, titles: PerRun { a: &self.titles.a, b: &self.titles.b } }
     }
 }
 
 /// The names of the two systems if they differ, and otherwise "A" and "B".
-pub fn default_titles(a: &Experiment, b: &Experiment) -> (String, String) {
+pub fn default_titles(a: &Experiment, b: &Experiment) -> PerRun<String> {
     let a_algorithm = a.instance().algorithm();
     let b_algorithm = b.instance().algorithm();
     if a_algorithm.id == b_algorithm.id {
-        ("A".to_owned(), "B".to_owned())
+        PerRun { a: "A".to_owned(), b: "B".to_owned() }
     } else {
-        (labels::system_name(a_algorithm), labels::system_name(b_algorithm))
+        PerRun { a: labels::system_name(a_algorithm), b: labels::system_name(b_algorithm) }
     }
 }
 
@@ -161,10 +169,10 @@ impl ChartSpec {
     /// Computes one run's line from its charts. A point is `None` if no source line has a value there.
     fn line(&self, charts: &[Chart]) -> Vec<Option<f64>> {
         let Some(source) = self.source(charts) else { return Vec::new() };
-        let point_count = source.lines.first().map_or(0, |(_, values)| values.len());
+        let point_count = source.lines.first().map_or(0, |ChartLine { values, .. }| values.len());
         let sum_at = |point: usize| {
             let lines = self.source_lines.iter().filter_map(|line| source.lines.get(*line));
-            let values: Vec<f64> = lines.filter_map(|(_, values)| *values.get(point)?).collect();
+            let values: Vec<f64> = lines.filter_map(|ChartLine { values, .. }| *values.get(point)?).collect();
             (!values.is_empty()).then(|| values.iter().sum())
         };
         (0..point_count).map(sum_at).collect()
@@ -177,13 +185,13 @@ impl Comparison<'_> {
     pub fn charts(&self) -> Vec<Chart> {
         let a_charts = self.a.time_series().charts();
         let b_charts = self.b.time_series().charts();
-        let (a_title, b_title) = self.titles;
+        let PerRun { a: a_title, b: b_title } = self.titles;
         if !self.a.instance().has_clients() {
             let pair = |a: Chart| {
                 let b = b_charts.iter().find(|b| b.id == a.id && b.lines.len() == 1)?;
                 let lines = vec![
-                    (a_title.to_owned(), a.lines.first()?.1.clone()),
-                    (b_title.to_owned(), b.lines[0].1.clone()),
+                    ChartLine { label: a_title.to_owned(), values: a.lines.first()?.values.clone() },
+                    ChartLine { label: b_title.to_owned(), values: b.lines[0].values.clone() },
                 ];
                 Some(Chart { lines, ..a })
             };
@@ -194,8 +202,8 @@ impl Comparison<'_> {
                 id: spec.id.to_owned(),
                 label: translate(&format!("compare-{}", spec.id), &[]),
                 lines: vec![
-                    (a_title.to_owned(), spec.line(&a_charts)),
-                    (b_title.to_owned(), spec.line(&b_charts)),
+                    ChartLine { label: a_title.to_owned(), values: spec.line(&a_charts) },
+                    ChartLine { label: b_title.to_owned(), values: spec.line(&b_charts) },
                 ],
                 ..spec.source(&a_charts)?.clone()
             })
@@ -216,10 +224,10 @@ impl Comparison<'_> {
         charts.iter().map(|chart| runs.iter().map(|run| value(run, &chart.id)).collect()).collect()
     }
 
-    /// The latency distributions of `a` and `b`.
-    pub fn curves(&self) -> (LatencyCurve, LatencyCurve) {
+    /// The runs' latency distributions.
+    pub fn curves(&self) -> PerRun<LatencyCurve> {
         let curve = |run: &Experiment| run.metrics().latency_curve(run.overdue_count());
-        (curve(self.a), curve(self.b))
+        PerRun { a: curve(self.a), b: curve(self.b) }
     }
 
     /// The metrics of both runs up to their cursors: first the common ones, then the system-specific ones

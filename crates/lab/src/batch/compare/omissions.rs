@@ -60,7 +60,7 @@ impl Comparison<'_> {
             (!names.is_empty()).then(|| translate("compare-dropped", &[("names", names.join("; "))]));
 
         let (a_nodes, b_nodes) =
-            (a.system.nodes.unwrap_or(a_algorithm.nodes.2), b.system.nodes.unwrap_or(b_algorithm.nodes.2));
+            (a.system.nodes.unwrap_or(a_algorithm.nodes.default), b.system.nodes.unwrap_or(b_algorithm.nodes.default));
         let args = [("a", a_nodes.to_string()), ("b", b_nodes.to_string())];
         settings
             .into_iter()

@@ -13,6 +13,7 @@ use super::subject::Subject;
 use super::text::{Sentence, message, number, share};
 use super::usage::RATE_LIMIT;
 use super::{endpoints, lost_work};
+use crate::batch::review::subject::Peak;
 use crate::i18n::text::translate;
 
 /// The search ends when the loads on both sides of the limit are within this ratio, or agree to two digits.
@@ -255,7 +256,7 @@ impl<'a> Search<'a> {
             _ if self.violated.is_none() => (Tone::Good, "review-capacity-unlimited"),
             _ if highest == Some(subject.load) => (Tone::Warning, "review-capacity-exact"),
             _ => {
-                let is_below_peak = subject.peak.is_some_and(|(peak, _)| peak > load);
+                let is_below_peak = subject.peak.is_some_and(|Peak { load: peak, .. }| peak > load);
                 let id =
                     if load < 2.0 * today { "review-capacity-above" } else { "review-capacity-multiple" };
                 args.push(("headroom", share(load / today - 1.0)));
@@ -280,8 +281,8 @@ impl<'a> Search<'a> {
         if let Some((load, result)) = self.violated {
             let args = [("load", number(load.per_second())), ("why", result.explanation())];
             notes.push(translate("review-capacity-violation", &args));
-            let peak = subject.peak.filter(|(peak, _)| *peak >= load.per_second());
-            notes.extend(peak.map(|(peak, _)| translate("review-capacity-peak", &[("load", number(peak))])));
+            let peak = subject.peak.filter(|Peak { load: peak, .. }| *peak >= load.per_second());
+            notes.extend(peak.map(|Peak { load: peak, .. }| translate("review-capacity-peak", &[("load", number(peak))])));
         }
         if let Some((load, names)) = self.met {
             let args = |name: &String| [("name", name.clone()), ("load", number(load.per_second()))];

@@ -152,7 +152,7 @@ impl Table<'_, '_> {
             &traffic((subject.load.per_second() * SPIKE_FACTOR, SPIKE_SECONDS)),
         );
         if let Some(peak) = subject.peak {
-            add(FailureKind::Peak, "", "review-peak", &traffic(peak));
+            add(FailureKind::Peak, "", "review-peak", &traffic((peak.load, peak.seconds)));
         }
         rows
     }

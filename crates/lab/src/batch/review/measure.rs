@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use netsplit_scenario::design::{Category, Metric, Objective};
 use netsplit_scenario::{Problems, Scenario};
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 
 use super::calls::{CallMeter, failed_messages, given_up};
 use super::impact::ImpactMeter;
@@ -296,8 +296,8 @@ impl JobRunner {
     }
 }
 
-/// The worst harm to the requests since the time `from` (ns), with its sentence.
-fn worst_harm(experience: &Experience, from: u64) -> Option<(HarmKind, String)> {
+/// The worst harm to the requests since the time `from`, with its sentence.
+fn worst_harm(experience: &Experience, from: Nanos) -> Option<(HarmKind, String)> {
     let standard = Standard::since(from);
     let account = standard.account(experience);
     account.service_harm().map(|harm| (harm.kind, account.describe(harm, standard.slow_after) + "."))

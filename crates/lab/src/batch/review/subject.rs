@@ -1,5 +1,6 @@
 //! The design under review, and the scenario of each of its runs. Times are in seconds.
 
+use netsplit_sim::time::Nanos;
 use netsplit_protocols::systems::design::PURGE;
 use netsplit_scenario::design::{
     Category, Design, DesignCatalog, DesignNodes, Metric, Objective, Origin, Part, StepKind,
@@ -83,7 +84,7 @@ pub(super) struct Subject {
     /// The document's objectives, and then the defaults from the index `first_default` on.
     pub objectives: Vec<Objective>,
     pub first_default: usize,
-    /// The pairs of parts between which calls or messages go, and each part's column in a picture.
+    /// The pairs of parts between which calls or messages go.
     pub connections: Vec<(usize, usize)>,
     pub columns: Vec<usize>,
     pub flows: Vec<Flow>,
@@ -91,8 +92,8 @@ pub(super) struct Subject {
     pub services: Vec<Service>,
     /// Today's load, outside peaks.
     pub load: Load,
-    /// The load and the duration of the users' peaks, if they all came at once.
-    pub peak: Option<(f64, u64)>,
+    /// The users' peaks, if they all came at once.
+    pub peak: Option<Peak>,
 }
 
 impl Subject {
@@ -111,7 +112,7 @@ impl Subject {
             peaking().map(|part| number_setting(part, "rate") * (number_setting(part, "peak_factor") - 1.0));
         let longest_peak = peaking().map(|part| number_setting(part, "peak_for").ceil() as u64).max();
         let peak = longest_peak
-            .map(|seconds| (load.per_second() + extra.sum::<f64>(), seconds.min(MAX_PEAK_SECONDS)));
+            .map(|seconds| Peak { load: load.per_second() + extra.sum::<f64>(), seconds: seconds.min(MAX_PEAK_SECONDS) });
 
         let mut objectives = experiment.document().all_objectives();
         let first_default = objectives.len();
@@ -292,7 +293,7 @@ impl Subject {
         match kind {
             FailureKind::ColdCache => 0,
             FailureKind::Spike => SPIKE_SECONDS,
-            FailureKind::Peak => self.peak.map_or(0, |(_, seconds)| seconds),
+            FailureKind::Peak => self.peak.map_or(0, |Peak { seconds: seconds, .. }| seconds),
             _ => FAULT_SECONDS,
         }
     }
@@ -389,4 +390,12 @@ impl Subject {
         let fault = scenario.faults.push_mut(Fault { lasts, target, ..Fault::new(at, fault_type.id()) });
         fault.params.insert(param.to_owned(), value);
     }
+}
+
+/// A burst of traffic.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Peak {
+    /// The requests per second.
+    pub load: f64,
+    pub seconds: u64,
 }

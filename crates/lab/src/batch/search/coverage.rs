@@ -1,5 +1,6 @@
 //! [`Coverage`]: what a search tries and what it leaves out, for a frontend to report.
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::Aspect;
 use serde::{Deserialize, Serialize};
 
@@ -36,10 +37,10 @@ pub struct Coverage {
     pub nodes: u32,
     /// The number of clients.
     pub clients: u32,
-    /// The length of the longest runs (ns), not counting the time that a system then gets to recover.
-    pub duration: u64,
-    /// The earliest time at which a fault is injected (ns).
-    pub from: u64,
+    /// The length of the longest runs, not counting the time that a system then gets to recover.
+    pub duration: Nanos,
+    /// The earliest time at which a fault is injected.
+    pub from: Nanos,
     /// The most faults that are added to one run.
     pub max_faults: usize,
     /// Present if the search varies the order of a script's statements instead of adding faults.

@@ -7,6 +7,8 @@
 //! The [`Census`] counts and samples the classes in one run without added faults. A class is a `u64`: for an ordinary event,
 //! it packs the instance, the kind of event, the kind of message or timer, and the [`UNSYNCED`] bit.
 
+use netsplit_sim::core::WriteCounts;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::draw::hash_bytes;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::trace::Kind;
@@ -41,8 +43,15 @@ const INSTANCE_SHIFT: u32 = 17;
 pub(super) struct Event {
     pub time: u64,
     pub node: u32,
-    /// The sender of the message that arrived, and the time at which it was sent.
-    pub message: Option<(u32, u64)>,
+    /// The message that arrived.
+    pub message: Option<ArrivedMessage>,
+}
+
+/// Where a message came from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct ArrivedMessage {
+    pub sender: u32,
+    pub sent: Nanos,
 }
 
 #[derive(Default)]
@@ -153,7 +162,7 @@ fn latest_event(experiment: &Experiment, records: &[TraceRecord]) -> Option<(u64
     }
     let numbering = &locate_event(experiment, last).0.numbering;
     let core = numbering.simulation_in(experiment.simulation.as_ref()).core();
-    let (_, unsynced_writes) = core.write_counts(numbering.local_node(record.node));
+    let WriteCounts { at_risk: unsynced_writes, .. } = core.write_counts(numbering.local_node(record.node));
     let class = (numbering.index as u64) << INSTANCE_SHIFT
         | (record.kind as u64) << 8
         | u64::from(record.label)
@@ -162,6 +171,6 @@ fn latest_event(experiment: &Experiment, records: &[TraceRecord]) -> Option<(u64
         && record.peer != record.node
         && record.sent < record.time
         && is_target(experiment, record.peer);
-    let message = is_in_flight.then_some((record.peer, record.sent));
+    let message = is_in_flight.then_some(ArrivedMessage { sender: record.peer, sent: record.sent });
     Some((class, Event { time: record.time, node: record.node, message }))
 }

@@ -6,7 +6,7 @@
 use netsplit_protocols::systems::maelstrom::workload::AVAILABLE;
 use netsplit_scenario::{Duration, Fault, Scenario};
 use netsplit_sim::fault::FaultType;
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 
 use crate::catalog::declarations::capabilities_of;
 use crate::run::code;
@@ -51,8 +51,8 @@ pub(super) fn excuses(scenario: &Scenario, promise: &str) -> bool {
     capabilities_of(scenario).lacks_assumptions && promise == AVAILABLE && !requires_availability(scenario)
 }
 
-/// The time by which all faults must start (ns). If a final phase follows, they must also heal by then.
-pub(super) fn deadline(scenario: &Scenario) -> u64 {
+/// The time by which all faults must start. If a final phase follows, they must also heal by then.
+pub(super) fn deadline(scenario: &Scenario) -> Nanos {
     match scenario.workload.stop {
         Some(stop) if capabilities_of(scenario).has_final_phase => stop.min(scenario.duration).0,
         _ => scenario.duration.0,

@@ -5,8 +5,9 @@
 //! stride that is coprime to their number. The first seeds are therefore spread over all interleavings, none repeats,
 //! and enough of them are exhaustive. If there are too many to number, each seed shuffles the turns instead.
 
+use netsplit_protocols::parts::capabilities::script::SessionStatement;
 use netsplit_scenario::{Scenario, limits};
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 use serde::{Deserialize, Serialize};
 
 use super::dice::Dice;
@@ -50,8 +51,8 @@ impl Interleavings {
 /// Produces the interleaving for each seed.
 pub(crate) struct Interleaver {
     format: ScriptFormat,
-    /// The statements that prepare the data or precede the start of the search, with their times (ns).
-    fixed: Vec<(u64, Statement)>,
+    /// The statements that prepare the data or precede the start of the search, with their times.
+    fixed: Vec<(Nanos, Statement)>,
     /// The other statements, by session.
     sessions: Vec<Vec<Statement>>,
     /// The script's own order, as indices into `sessions`.
@@ -59,12 +60,12 @@ pub(crate) struct Interleaver {
 }
 
 impl Interleaver {
-    /// Prepares to vary the statements after `from` (ns), or all of them if that is 0.
-    pub(crate) fn new(scenario: &Scenario, from: u64) -> Option<Self> {
+    /// Prepares to vary the statements after `from`, or all of them if that is 0.
+    pub(crate) fn new(scenario: &Scenario, from: Nanos) -> Option<Self> {
         let format = ScriptFormat::of(scenario)?;
         let mut fixed = format.statements(scenario);
         let (mut sessions, mut turns) = (Vec::<Vec<Statement>>::new(), Vec::new());
-        let texts: Vec<_> = fixed.iter().map(|(_, it)| (it.node.as_str(), it.text.as_str())).collect();
+        let texts: Vec<_> = fixed.iter().map(|(_, it)| SessionStatement { session: it.node.clone(), text: it.text.clone() }).collect();
         let earlier = fixed.partition_point(|(at, _)| from > 0 && *at <= from);
         for (_, statement) in fixed.split_off(earlier.max(format.script.preamble_length(&texts))) {
             let known = sessions.iter().position(|session| session[0].node == statement.node);

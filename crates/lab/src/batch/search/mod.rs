@@ -48,7 +48,7 @@ use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::design::Objective;
 use netsplit_scenario::{Duration, Scenario};
 use netsplit_sim::declare::Aspect;
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 use serde::{Deserialize, Serialize};
 
 use crate::batch::run_inputs;
@@ -95,10 +95,10 @@ pub struct Query {
     pub faults: Option<Vec<String>>,
     /// Whether a violation also counts if one of [`Self::faults`] broke an assumption first.
     pub outside_assumptions: bool,
-    /// Keeps the run up to this time (ns), and drops the scenario's later faults. With `Some(0)`, all of its
+    /// Keeps the run up to this time, and drops the scenario's later faults. With `Some(0)`, all of its
     /// faults are dropped. With `None`, all are kept, and new ones can start at any time. Byzantine servers are
     /// always kept.
-    pub from: Option<u64>,
+    pub from: Option<Nanos>,
 }
 
 /// A failing run, before shrinking.
@@ -136,14 +136,14 @@ pub struct Search {
     algorithm: &'static Algorithm,
     /// The id in [`Query::promise`].
     promise: Option<String>,
-    /// The earliest time at which a fault may start (ns).
-    from: u64,
+    /// The earliest time at which a fault may start.
+    from: Nanos,
     /// The promises under attack. Each run picks its faults to suit one of them.
     attacks: Vec<Attack>,
     /// The id of the [`one_time_action`] that each run gets, if any.
     added_action: Option<&'static str>,
-    /// How much longer than the scenario a run may go on to see whether the system recovers (ns).
-    recovery_window: u64,
+    /// How much longer than the scenario a run may go on to see whether the system recovers.
+    recovery_window: Nanos,
     /// Present if the search varies the order of a script instead of adding faults.
     interleaver: Option<Interleaver>,
     census: Census,

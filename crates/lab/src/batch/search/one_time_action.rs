@@ -4,14 +4,14 @@
 //! so the action follows the run's first fault.
 
 use netsplit_scenario::{Action, Duration, Scenario};
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 
 use super::Query;
 use crate::catalog::declarations::capabilities_of;
 use crate::catalog::defaults::step_interval;
 
-/// Makes room in the search's scenario for the action after `from` (ns), and returns its id if each run needs it.
-pub(super) fn prepare(base: &mut Scenario, query: &Query, from: u64) -> Option<&'static str> {
+/// Makes room in the search's scenario for the action after `from`, and returns its id if each run needs it.
+pub(super) fn prepare(base: &mut Scenario, query: &Query, from: Nanos) -> Option<&'static str> {
     let capabilities = capabilities_of(base);
     let one_time =
         capabilities.one_time_action.filter(|action| query.promise.as_deref() == Some(action.promise))?;
@@ -27,8 +27,8 @@ pub(super) fn prepare(base: &mut Scenario, query: &Query, from: u64) -> Option<&
     Some(one_time.id)
 }
 
-/// Returns an action shortly after `time` (ns).
-pub(super) fn after(kind: &str, time: u64) -> Action {
+/// Returns an action shortly after `time`.
+pub(super) fn after(kind: &str, time: Nanos) -> Action {
     Action {
         at: Duration((time + SECOND).next_multiple_of(SECOND)),
         kind: kind.to_owned(),

@@ -2,13 +2,14 @@
 
 use netsplit_scenario::{Duration, Fault, LEADER, LinkName, MessageName, Target};
 use netsplit_sim::fault::{self, FaultType};
-use netsplit_sim::time::{MILLISECOND, SECOND};
+use netsplit_sim::time::{Nanos, MILLISECOND, SECOND};
 use serde_json::Value;
 
 use super::dice::Dice;
 use super::events::Event;
 use super::fairness;
 use super::goals::Attack;
+use crate::batch::search::events::ArrivedMessage;
 use crate::catalog::declarations::{ADD_NODE, capabilities_of};
 use crate::catalog::defaults::step_interval;
 use crate::run::design::part_leader;
@@ -30,10 +31,10 @@ pub(super) struct FaultMaker<'a> {
     clients: Vec<String>,
     /// In a design, the part that this run concentrates on. All other nodes then count as its clients.
     focus: Option<String>,
-    /// The typical duration of a fault (ns).
-    scale: u64,
-    /// The longest delay that a fault may add (ns).
-    max_delay: u64,
+    /// The typical duration of a fault.
+    scale: Nanos,
+    /// The longest delay that a fault may add.
+    max_delay: Nanos,
     /// The share of faults that hit the leader, and of those that last only a moment, in percent.
     leader_percent: u64,
     brief_percent: u64,
@@ -117,13 +118,13 @@ impl<'a> FaultMaker<'a> {
                 .filter(|name| self.servers.contains(name) || self.clients.contains(name))
         };
         let node = event.and_then(|event| name(event.node));
-        let sender = event.and_then(|event| name(event.message?.0));
+        let sender = event.and_then(|event| name(event.message?.sender));
         let leader =
             self.focus.as_ref().map_or_else(|| experiment.leader(), |part| part_leader(experiment, part));
         fault.target = match kind.target() {
             fault::TargetKind::Traffic => Target::None,
             fault::TargetKind::Message => {
-                let (_, sent) = event?.message?;
+                let ArrivedMessage { sent, .. } = event?.message?;
                 fault.at = Duration(sent + 1);
                 Target::Message(MessageName { from: sender?, to: node?, at: sent, nth: 0, copy: 0 })
             }
@@ -249,8 +250,8 @@ impl<'a> FaultMaker<'a> {
     }
 }
 
-/// Rounds a time (ns) to two significant digits of milliseconds, so that it reads well in a caption.
-pub(super) fn whole_millis(time: u64) -> Duration {
+/// Rounds a time to two significant digits of milliseconds, so that it reads well in a caption.
+pub(super) fn whole_millis(time: Nanos) -> Duration {
     let millis = (time / MILLISECOND).max(1);
     let unit = 10_u64.pow(millis.ilog10().saturating_sub(1));
     Duration::from_millis(millis - millis % unit)

@@ -3,19 +3,19 @@
 //! A fault excuses a stall until the system's recovery time has passed, which is often longer than the scenario. So
 //! the faults of such a run heal by its planned end, and the run goes on for as long as requests keep failing.
 
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 
 use crate::catalog::declarations::capabilities_of;
 use crate::run::design::graded_members;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::recovery::{MIN_RECOVERY_TIME, longest_recovery_time};
 
-/// A system has recovered once it has answered requests for this long without failing any (ns).
-const CALM: u64 = SECOND;
+/// A system has recovered once it has answered requests for this long without failing any.
+const CALM: Nanos = SECOND;
 
-/// How long a run may go on after its faults have healed (ns). It is 0 if more time would change the workload, or
+/// How long a run may go on after its faults have healed. It is 0 if more time would change the workload, or
 /// would bring no requests.
-pub(super) fn window(experiment: &Experiment) -> u64 {
+pub(super) fn window(experiment: &Experiment) -> Nanos {
     let scenario = experiment.document();
     if scenario.workload.start >= scenario.duration || scenario.workload.stop.is_some() {
         return 0;

@@ -14,7 +14,7 @@
 
 use netsplit_scenario::{Scenario, Seed};
 use netsplit_sim::fault::{FaultType, TargetKind};
-use netsplit_sim::time::{MILLISECOND, SECOND};
+use netsplit_sim::time::{Nanos, MILLISECOND, SECOND};
 
 use super::dice::Dice;
 use super::events::Event;
@@ -52,11 +52,11 @@ struct Plan {
     keeps_seed: bool,
     /// The share of faults that are aimed at an event, in percent.
     aimed_percent: u64,
-    /// The typical duration of a fault, and the typical time between two faults (ns).
-    fault_scale: u64,
+    /// The typical duration of a fault, and the typical time between two faults.
+    fault_scale: Nanos,
     gap_scale: u64,
-    /// The length of the run, up to its [`fairness::deadline`] (ns).
-    duration: u64,
+    /// The length of the run, up to its [`fairness::deadline`].
+    duration: Nanos,
 }
 
 impl Plan {
@@ -98,9 +98,9 @@ impl Plan {
         }
     }
 
-    /// Picks the time from the start of a fault that `lasts` this long to the next fault (ns). That one comes at the same
+    /// Picks the time from the start of a fault that `lasts` this long to the next fault. That one comes at the same
     /// time, during this one, when it heals, or some time later.
-    fn pick_gap(&self, lasts: u64, dice: &mut Dice) -> u64 {
+    fn pick_gap(&self, lasts: u64, dice: &mut Dice) -> Nanos {
         match dice.below(8) {
             0 | 1 => 0,
             2 | 3 => dice.below(lasts),

@@ -9,7 +9,7 @@
 use netsplit_scenario::twins::{BYZANTINE, twin_name};
 use netsplit_scenario::{Duration, Fault, Scenario, Target};
 use netsplit_sim::fault::FaultType;
-use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::time::{Nanos, MILLISECOND};
 
 use super::dice::Dice;
 use super::random_fault::{clients, sample_all, whole_millis};
@@ -51,12 +51,12 @@ pub(super) fn limit(scenario: &Scenario, allowed: &[&str]) -> usize {
     limits.fold(byzantine_servers(scenario).iter().len(), usize::max)
 }
 
-/// Returns the run's scenario with up to `limit` Byzantine servers, and with rounds between `start` and `end` (ns). The
+/// Returns the run's scenario with up to `limit` Byzantine servers, and with rounds between `start` and `end`. The
 /// cursor must be just before `start`.
 pub(super) fn attack(
     experiment: &Experiment,
     limit: usize,
-    (start, end): (u64, u64),
+    (start, end): (Nanos, Nanos),
     dice: &mut Dice,
 ) -> Scenario {
     let mut scenario = experiment.document().clone();

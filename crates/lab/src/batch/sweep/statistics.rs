@@ -1,6 +1,7 @@
 //! Summary statistics and histograms over the results of a sweep.
 
 use serde::Serialize;
+use serde_tuple::Serialize_tuple;
 
 use crate::batch::sweep::{SeedResult, rate_of};
 use crate::check::grade::Grade;
@@ -24,10 +25,17 @@ pub struct Spread {
     pub p999: f64,
     /// The largest value.
     pub max: f64,
-    /// A confidence interval of at least 95% for the median, as `(low, high)`. It is based on order
+    /// A confidence interval of at least 95% for the median. It is based on order
     /// statistics, so it assumes nothing about the distribution. Fewer than six seeds cannot reach 95%, and
     /// give `(min, max)`.
-    pub median_ci95: (f64, f64),
+    pub median_ci95: ConfidenceInterval,
+}
+
+/// The bounds of an estimate.
+#[derive(Clone, Copy, Debug, PartialEq, Default, Serialize_tuple)]
+pub struct ConfidenceInterval {
+    pub low: f64,
+    pub high: f64,
 }
 
 /// A histogram of one metric, with bars of equal width.
@@ -152,7 +160,7 @@ fn compute_spread(mut values: Vec<f64>) -> Spread {
         p99: quantile(990),
         p999: quantile(999),
         max: values[n - 1],
-        median_ci95: (values[ci_index], values[n - 1 - ci_index]),
+        median_ci95: ConfidenceInterval { low: values[ci_index], high: values[n - 1 - ci_index] },
     }
 }
 
@@ -227,7 +235,7 @@ mod tests {
         let spread = compute_spread((1..=100).rev().map(f64::from).collect());
         assert!((spread.median - 50.5).abs() < 1e-12 && (spread.mean - 50.5).abs() < 1e-12);
         assert!((spread.p90 - 90.0).abs() < 1e-12 && (spread.p99 - 99.0).abs() < 1e-12);
-        assert!(spread.median_ci95.0 < 50.5 && spread.median_ci95.1 > 50.5);
+        assert!(spread.median_ci95.low < 50.5 && spread.median_ci95.high > 50.5);
     }
 
     #[test]

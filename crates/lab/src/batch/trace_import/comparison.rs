@@ -1,5 +1,6 @@
 //! Compares the traced server spans with the simulated ones. Both include the wait for a worker, but not the network.
 
+use netsplit_sim::time::Nanos;
 use netsplit_scenario::Problems;
 use netsplit_scenario::design::Origin;
 use netsplit_traces::{Import, MeasuredEndpoint, Setting};
@@ -10,8 +11,8 @@ use crate::i18n::text::translate;
 use crate::run::design::SpanKind;
 use crate::run::experiment::{Experiment, Options};
 
-/// The time between two collections of spans (ns). A run without traces keeps only its last second.
-const SLICE: u64 = 500_000_000;
+/// The time between two collections of spans. A run without traces keeps only its last second.
+const SLICE: Nanos = 500_000_000;
 const EVENTS_PER_CALL: u64 = 20_000;
 /// The number of calls below which chance alone often moves a p99 by more than the tolerance.
 const CALLS_FOR_P99: usize = 5000;

@@ -26,6 +26,7 @@ pub(super) mod yaml;
 use std::cell::RefCell;
 use std::fmt;
 
+use netsplit_protocols::parts::record::ServerCount;
 use netsplit_protocols::systems::kubernetes::spec::{Object, shares_namespace};
 use netsplit_protocols::systems::kubernetes::{Capacity, KUBERNETES, capacity};
 use netsplit_scenario::System;
@@ -410,8 +411,8 @@ impl Manifest {
         capacity(&objects, &settings, workers(system))
     }
 
-    /// Says which pods have no room in `system`. Each sentence comes with the field of `system` that it is about.
-    pub fn capacity_warnings(&self, system: &System) -> Vec<(&'static str, String)> {
+    /// Says which pods have no room in `system`.
+    pub fn capacity_warnings(&self, system: &System) -> Vec<CapacityWarning> {
         // Workers with their own settings may have more room.
         let is_worker = |node: &String| role_of(&KUBERNETES, node).is_some_and(|role| role.id == "worker");
         if system.overrides.keys().any(is_worker) {
@@ -431,7 +432,7 @@ impl Manifest {
             }
         });
         let warnings = [("nodes", shortage), ("manifest", oversized)];
-        warnings.into_iter().filter_map(|(field, text)| Some((field, text?))).collect()
+        warnings.into_iter().filter_map(|(field, text)| Some(CapacityWarning { field, sentence: text? })).collect()
     }
 
     /// Lists the settings of `system` that are too low for some pod, each with the lowest value that fits every pod.
@@ -446,7 +447,7 @@ impl Manifest {
             .filter(|(id, needed)| settings.int(id) < i64::from(*needed));
         let suggestion = |(id, needed): (&str, u32)| {
             let param = KUBERNETES.params.iter().find(|param| param.id == id)?;
-            matches!(param.kind, Kind::Int(_, _, max) if i64::from(needed) <= max)
+            matches!(param.kind, Kind::Int { max, .. } if i64::from(needed) <= max)
                 .then(|| format!("{id}={needed}"))
         };
         Some(too_low.map(suggestion).collect::<Option<Vec<_>>>()?.join(", "))
@@ -454,7 +455,7 @@ impl Manifest {
 
     /// Adds workers to `system` if the pods do not fit on those that it has.
     pub fn add_workers(&self, system: &mut System) {
-        let (_, max_workers, _) = KUBERNETES.nodes;
+        let ServerCount { max: max_workers, .. } = KUBERNETES.nodes;
         let needed = self.capacity(system).workers.unwrap_or(max_workers);
         if needed != workers(system) {
             system.nodes = Some(needed);
@@ -482,6 +483,14 @@ impl Manifest {
     }
 }
 
+/// A warning that pods have no room.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CapacityWarning {
+    /// The field of the scenario's `system` that it is about.
+    pub field: &'static str,
+    pub sentence: String,
+}
+
 fn skips_validation(text: &str) -> bool {
     text.lines().any(|line| line.trim() == SKIP_VALIDATION)
 }
@@ -497,7 +506,7 @@ fn parse_documents(text: &str) -> Result<Vec<yaml::Node>, Note> {
 }
 
 fn workers(system: &System) -> u32 {
-    let (_, _, default_workers) = KUBERNETES.nodes;
+    let ServerCount { default: default_workers, .. } = KUBERNETES.nodes;
     system.nodes.unwrap_or(default_workers)
 }
 

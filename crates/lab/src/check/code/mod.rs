@@ -10,6 +10,7 @@ pub(crate) mod verdicts;
 
 use std::collections::BTreeMap;
 
+use netsplit_sim::time::Nanos;
 use netsplit_on_demand::{on_demand, part};
 use serde::Serialize;
 
@@ -78,8 +79,8 @@ pub struct Failure {
     pub sentence: String,
     /// If the rule is stricter than Maelstrom's, a sentence that says why Maelstrom may accept the run.
     pub maelstrom_note: Option<String>,
-    /// When the failure became certain (ns).
-    pub time: u64,
+    /// When the failure became certain.
+    pub time: Nanos,
     /// The number of the event at that time.
     pub event: u64,
     /// The number of occurrences.
@@ -106,14 +107,14 @@ pub struct OperationCounts {
     pub open: u64,
 }
 
-/// A distribution of durations (ns).
+/// A distribution of durations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Quantiles {
-    pub min: u64,
-    pub median: u64,
-    pub p95: u64,
-    pub p99: u64,
-    pub max: u64,
+    pub min: Nanos,
+    pub median: Nanos,
+    pub p95: Nanos,
+    pub p99: Nanos,
+    pub max: Nanos,
 }
 
 /// The results of the user's code up to the cursor. Returns `None` for any other system.

@@ -11,6 +11,7 @@ use netsplit_sim::declare::{Condition, Promise};
 
 use super::explain::{explain, join_names, node_names, title};
 use super::{Failure, statistics, strictness};
+use crate::run::marks::EventMark;
 use crate::check::assumptions::{fault_breaks, is_broken_at};
 use crate::check::consistency::Consistency;
 use crate::check::explain::registers::{KeyHistory, register_finding};
@@ -23,7 +24,7 @@ use crate::i18n::numbers::{format_count, format_time};
 use crate::i18n::text::translate;
 use crate::run::checker::ViolationMark;
 use crate::run::checker::code::violation::Kind;
-use crate::run::checker::code::{CodeChecker, Pace, checked, unready_server};
+use crate::run::checker::code::{CountAtEvent, CodeChecker, Pace, checked, unready_server};
 use crate::run::experiment::Experiment;
 use crate::run::timeline::faults::fault_in_words;
 
@@ -153,8 +154,8 @@ impl Judgment {
             let finding = explain(experiment, &checker, found);
             let graded =
                 self.add(experiment, found.first.kind, (finding.event, finding.time), finding.sentence);
-            let counts = found.counts.iter().filter(|(event, _)| *event <= experiment.events());
-            graded.failure.count = counts.map(|(_, count)| count).sum();
+            let counts = found.counts.iter().filter(|CountAtEvent { event, .. }| *event <= experiment.events());
+            graded.failure.count = counts.map(|CountAtEvent { count, .. }| count).sum();
             graded.failure.maelstrom_note = strictness::of_violation(&checker, &found.first);
             graded.failure.nodes = node_names(experiment, &checker, &found.first);
             graded.failure.violation = marks.iter().position(|mark| mark.object_index == Some(index));
@@ -241,7 +242,7 @@ impl Judgment {
                 count: failures().map(|graded| graded.failure.count).sum(),
                 excused: excuse.is_some(),
                 sentence: with_excuse(&failure.sentence, excuse.as_deref()),
-                first: Some((failure.event, failure.time)),
+                first: Some(EventMark { event: failure.event, time: failure.time }),
                 operations: invocations.clone(),
                 ..Evidence::default()
             };

@@ -1,6 +1,7 @@
 //! Traces the writes that a part has lost back to the requests that made them.
 
 use netsplit_on_demand::{on_demand, part};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::small::{self, Set};
 
 use crate::check::checks::Checks;
@@ -56,8 +57,8 @@ pub(super) fn may_have_lost_writes(part: &Experiment) -> bool {
             .is_some_and(|result| result.grade == Grade::Undecided)
 }
 
-/// The acknowledged values that a part has lost up to its cursor, each with the time of its detection (ns).
-fn lost_values(part: &Experiment, effort: Effort) -> Vec<(u64, u64)> {
+/// The acknowledged values that a part has lost up to its cursor, each with the time of its detection.
+fn lost_values(part: &Experiment, effort: Effort) -> Vec<(u64, Nanos)> {
     let mut writes = reported_writes(part);
     // The monitor reports a write only once no replica holds it, which never happens in a lasting split brain.
     // It also stops searching a long history.

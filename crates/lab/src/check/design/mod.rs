@@ -10,6 +10,7 @@ pub mod objectives;
 use netsplit_protocols::systems::design::spec::Step;
 
 use self::lost::{Effort, lost_requests, may_have_lost_writes};
+use crate::run::marks::EventMark;
 use crate::check::invariants::evidence_for_promise;
 use crate::check::liveness::{describe_waits, find_stalls};
 use crate::check::promises::{CheckRequest, CheckResult, Evidence, Gist, run_checks};
@@ -78,7 +79,7 @@ pub(super) fn part_results(design: &Experiment, request: CheckRequest<'_>) -> Ve
                 has_name: true,
                 sentence: part_finding(design, name, result.gist).unwrap_or(result.sentence),
                 // Event numbers and history indices are the part's own, and mean nothing in the design.
-                first: result.first.map(|(_, time)| (0, time)),
+                first: result.first.map(|EventMark { time, .. }| EventMark { event: 0, time }),
                 operations: Vec::new(),
                 ..result
             });
@@ -124,7 +125,7 @@ fn lost_request_evidence(design: &Experiment) -> Evidence {
     Evidence {
         count: lost.len() as u64,
         sentence: translate("design-lost", &args),
-        first: Some((0, first.time)),
+        first: Some(EventMark { event: 0, time: first.time }),
         ..Evidence::default()
     }
 }

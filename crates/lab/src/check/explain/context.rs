@@ -13,12 +13,14 @@ use netsplit_checker::Record;
 use netsplit_checker::linear::{End, Op};
 use netsplit_checker::model::Model;
 use netsplit_checker::witness::{self, LinearizedOp};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
 use serde::Serialize;
+use serde_tuple::Serialize_tuple;
 
+use crate::run::marks::Period;
 use crate::check::explain::registers::{KeyHistory, WITNESS_STEP_BUDGET};
 use crate::check::grader::grader;
-use crate::check::period::Period;
 use crate::run::checker::{OnlineChecker, ViolationMark};
 use crate::run::experiment::Experiment;
 
@@ -35,16 +37,47 @@ pub struct WitnessContext {
     pub clients: Vec<String>,
     /// The visible operations, sorted by start time.
     pub bars: Vec<OperationBar>,
-    /// A valid order of the operations without the culprit, as `(index in bars, linearization point)`.
-    pub order: Vec<(usize, u64)>,
-    /// The changes to the key's value along that order, as `(time, new value)`.
+    /// A valid order of the operations without the culprit.
+    pub order: Vec<LinearizationPoint>,
+    /// The changes to the key's value along that order.
     #[serde(rename = "held")]
-    pub value_changes: Vec<(u64, String)>,
-    /// The operation counts for this key, as `(explained by the order, total)`.
+    pub value_changes: Vec<ValueChange>,
+    /// How many of the key's operations the order explains.
     #[serde(rename = "fits")]
-    pub explained_counts: (usize, usize),
-    /// The visible spans of time in order, as `(from, to, operations hidden in the gap that follows)`.
-    pub spans: Vec<(u64, u64, usize)>,
+    pub explained_counts: ExplainedCounts,
+    /// The visible spans of time, in order.
+    pub spans: Vec<VisibleSpan>,
+}
+
+/// The instant at which an operation takes effect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize_tuple)]
+pub struct LinearizationPoint {
+    /// The operation's index in [`WitnessContext::bars`].
+    pub bar: usize,
+    pub time: Nanos,
+}
+
+/// A change of a key's value.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize_tuple)]
+pub struct ValueChange {
+    pub time: Nanos,
+    pub value: String,
+}
+
+/// The operations on a key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Serialize_tuple)]
+pub struct ExplainedCounts {
+    pub explained: usize,
+    pub total: usize,
+}
+
+/// A span of time that a witness chart shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize_tuple)]
+pub struct VisibleSpan {
+    pub from: Nanos,
+    pub to: Nanos,
+    /// The number of operations in the gap that follows.
+    pub hidden_after: usize,
 }
 
 /// One operation in a [`WitnessContext`], drawn from its invocation to its response.
@@ -52,10 +85,10 @@ pub struct WitnessContext {
 pub struct OperationBar {
     /// The client's index in [`WitnessContext::clients`].
     pub client: usize,
-    /// The time of the invocation (ns).
-    pub from: u64,
-    /// The time of the response (ns), or `None` if there was none before the violation.
-    pub to: Option<u64>,
+    /// The time of the invocation.
+    pub from: Nanos,
+    /// The time of the response, or `None` if there was none before the violation.
+    pub to: Option<Nanos>,
     pub write: bool,
     /// The value that was read or written.
     pub label: String,
@@ -138,10 +171,10 @@ pub(crate) fn witness_context(
     for (step, point) in linearization.iter().zip(points) {
         if step.state != value {
             value = step.state;
-            value_changes.push((point, key_history.format_value(value.unwrap_or(0))));
+            value_changes.push(ValueChange { time: point, value: key_history.format_value(value.unwrap_or(0)) });
         }
         if let Some(bar) = bar_of_op[step.op] {
-            order.push((bar, point));
+            order.push(LinearizationPoint { bar, time: point });
         }
     }
 
@@ -152,7 +185,7 @@ pub(crate) fn witness_context(
         order,
         value_changes,
         // The linearization may include the culprit, which never counts as explained.
-        explained_counts: (linearization.len().min(total_ops - 1), total_ops),
+        explained_counts: ExplainedCounts { explained: linearization.len().min(total_ops - 1), total: total_ops },
         spans: with_hidden_counts(records, ops, &spans),
     })
 }
@@ -181,8 +214,8 @@ fn object_context(experiment: &Experiment, mark: &ViolationMark) -> WitnessConte
         witness_ops.iter().map(|op| Period { from: op.from, to: op.to.unwrap_or(op.from) }).collect();
     WitnessContext {
         clients,
-        explained_counts: (witness_ops.len().saturating_sub(1), witness_ops.len()),
-        spans: visible_spans(&periods, mark.time).into_iter().map(|span| (span.from, span.to, 0)).collect(),
+        explained_counts: ExplainedCounts { explained: witness_ops.len().saturating_sub(1), total: witness_ops.len() },
+        spans: visible_spans(&periods, mark.time).into_iter().map(|span| VisibleSpan { from: span.from, to: span.to, hidden_after: 0 }).collect(),
         bars,
         ..WitnessContext::default()
     }
@@ -249,7 +282,7 @@ fn visible_spans(operations: &[Period], violation_time: u64) -> Vec<Period> {
 }
 
 /// Builds [`WitnessContext::spans`] by counting the operations that lie entirely in the gap after each span.
-fn with_hidden_counts(records: &[Record], ops: &[Op], spans: &[Period]) -> Vec<(u64, u64, usize)> {
+fn with_hidden_counts(records: &[Record], ops: &[Op], spans: &[Period]) -> Vec<VisibleSpan> {
     let with_count = |(index, span): (usize, &Period)| {
         let gap_end = spans.get(index + 1).map_or(span.to, |next| next.from);
         let is_hidden = |op: &&Op| {
@@ -257,7 +290,7 @@ fn with_hidden_counts(records: &[Record], ops: &[Op], spans: &[Period]) -> Vec<(
                 && op_period(records, op).from > span.to
                 && response_time(records, op).is_some_and(|time| time < gap_end)
         };
-        (span.from, span.to, ops.iter().filter(is_hidden).count())
+        VisibleSpan { from: span.from, to: span.to, hidden_after: ops.iter().filter(is_hidden).count() }
     };
     spans.iter().enumerate().map(with_count).collect()
 }

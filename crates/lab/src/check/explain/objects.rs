@@ -8,13 +8,13 @@
 use netsplit_checker::{Call, Event, History, Outcome};
 use netsplit_protocols::operations::{Model, Object};
 use netsplit_protocols::parts::names;
-use netsplit_sim::history::{Function, Step};
+use netsplit_sim::history::{Conditional, Function, Step};
 
 use crate::catalog::ids::StringId;
 use crate::i18n::labels::{self, MAX_LIST_ELEMENTS, value_list};
 use crate::i18n::numbers::{format_count, format_time};
 use crate::i18n::text::translate;
-use crate::run::checker::ViolationMark;
+use crate::run::checker::{ConflictingOrders, ViolationMark};
 use crate::run::checker::finding::{Finding, FindingKind, WitnessOperation};
 use crate::run::checker::objects::{Counterexample, ObjectCheckers, function_of};
 use crate::run::experiment::Experiment;
@@ -130,7 +130,7 @@ pub(crate) fn describe_result(history: &History, invoke: usize, prefix: &str) ->
     // `-none` selects the message for an operation that had no effect, and `-part` for a partial search
     // result.
     let id_suffix = match (function, response.value) {
-        (Function::Dequeue, None) | (Function::Transfer | Function::Remove | Function::Erase, Some(0)) => {
+        (Function::Dequeue, None) | (Function::Transfer | Function::Remove | Function::Erase, Conditional::DECLINED) => {
             "-none"
         }
         (Function::Search, _) if !search.partial_shards.is_empty() => "-part",
@@ -243,7 +243,7 @@ fn object_finding(
         kind,
         title: translate(&title_id, &args),
         sentence: translate(&sentence_id, &args),
-        order: (String::new(), String::new()),
+        order: ConflictingOrders { real_time: String::new(), by_value: String::new() },
         reason,
         proof: translate(proof_id, &args),
         conflicting: None,

@@ -7,6 +7,7 @@
 //! The public types have fixed field names: in a `WitnessOperation`, `odd` marks the culprit and `words` is a
 //! short label.
 
+use netsplit_sim::time::Nanos;
 use netsplit_checker::linear::{End, Op, Ops};
 use netsplit_checker::live::{LiveChecker, Violation};
 use netsplit_checker::model::{Action, Model};
@@ -14,6 +15,7 @@ use netsplit_checker::witness::{self, Witness};
 use netsplit_checker::{Call, Event, Outcome, Record};
 use netsplit_protocols::parts::names;
 
+use crate::run::checker::ConflictingOrders;
 use crate::catalog::ids::StringId;
 use crate::i18n::numbers::{format_count, format_duration, format_time};
 use crate::i18n::text::translate;
@@ -183,9 +185,9 @@ fn find_conflict(ops: &[Op], culprit: usize) -> Option<usize> {
     (0..ops.len()).filter(|index| conflicts(&ops[*index])).max_by_key(|index| ops[*index].end.position())
 }
 
-/// Truncates a duration (ns) to three significant digits. Durations under 1 ms stay exact, and the precision
+/// Truncates a duration to three significant digits. Durations under 1 ms stay exact, and the precision
 /// is never coarser than 100 ms.
-pub(crate) fn truncate_duration(duration: u64) -> u64 {
+pub(crate) fn truncate_duration(duration: Nanos) -> Nanos {
     let magnitudes = [10_000_000_000, 1_000_000_000, 100_000_000, 10_000_000, 1_000_000];
     let precision = magnitudes
         .into_iter()
@@ -281,7 +283,7 @@ pub(crate) fn register_finding(
         kind,
         title: translate(&title_id, &args),
         sentence: translate(&format!("{detail_id}-sentence"), &args),
-        order: (translate_if_conflict("finding-real-time"), translate_if_conflict("finding-by-value")),
+        order: ConflictingOrders { real_time: translate_if_conflict("finding-real-time"), by_value: translate_if_conflict("finding-by-value") },
         reason: translate(&format!("{detail_id}-because"), &args),
         proof: translate(proof_id, &args),
         conflicting: conflict_index,

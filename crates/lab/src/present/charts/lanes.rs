@@ -1,8 +1,10 @@
 //! Builds the lanes below the timeline. A lane shows either *bands*, which are periods with a label such as
 //! the current leader, or *amounts*, which are one number per time bucket.
 
+use netsplit_sim::view::LaneBand;
 use netsplit_sim::declare::Layout;
 
+use crate::i18n::labeled::Labeled;
 use crate::i18n::{labels, text};
 use crate::present::charts::{AmountLane, Band};
 use crate::run::experiment::Experiment;
@@ -17,7 +19,7 @@ const FAILURES_LANE: &str = "failures";
 
 /// Returns the recorded bands. Those that are still open end at the frontier.
 pub(crate) fn bands(experiment: &Experiment) -> Vec<Band> {
-    let band = |Period { report: (lane, label, hue), from, to }: &Period| Band {
+    let band = |Period { report: LaneBand { lane, label, hue }, from, to }: &Period| Band {
         lane: (*lane).to_owned(),
         label: text::render_localized(label.clone()),
         hue: *hue,
@@ -42,7 +44,7 @@ pub(crate) fn amounts(experiment: &Experiment) -> Vec<AmountLane> {
         let peak = |samples: &[Sample]| samples.iter().filter_map(value).fold(0.0, f64::max).ceil() as u64;
         let values = samples_by_bucket().map(peak).collect();
         // The lane has no label of its own, so this falls back to the name of the series.
-        let label = labels::lane(algorithm, (*id, ""));
+        let label = labels::lane(algorithm, id);
         Some(AmountLane { lane: (*id).to_owned(), label, bucket, values, gauge: true })
     };
     let common_lane = |id: &str, values, gauge| {
@@ -68,10 +70,10 @@ pub(crate) fn amounts(experiment: &Experiment) -> Vec<AmountLane> {
 }
 
 impl Instance {
-    /// The timeline lanes that the system draws bands on, as (id, label).
-    pub fn lanes(&self) -> Vec<(String, String)> {
+    /// The ids of the timeline lanes that the system draws bands on.
+    pub fn lanes(&self) -> Vec<Labeled<String>> {
         let algorithm = self.algorithm();
-        algorithm.lanes.iter().map(|lane| (lane.0.to_owned(), labels::lane(algorithm, *lane))).collect()
+        algorithm.lanes.iter().map(|lane| Labeled { value: (*lane).to_owned(), label: labels::lane(algorithm, lane) }).collect()
     }
 }
 

@@ -9,7 +9,9 @@ pub(crate) mod current;
 mod lanes;
 mod series;
 
+use netsplit_sim::time::Nanos;
 use serde::{Deserialize, Serialize};
+use serde_tuple::{Serialize_tuple, Deserialize_tuple};
 
 use crate::present::charts::current::CurrentValues;
 use crate::present::presenter::presenter;
@@ -27,10 +29,9 @@ pub struct Chart {
     pub label: String,
     /// The unit of the values. May be empty.
     pub unit: String,
-    /// Width of a bucket (ns).
-    pub bucket: u64,
-    /// Each line's label and its value per bucket. A value is `None`, never NaN, if nothing was measured.
-    pub lines: Vec<(String, Vec<Option<f64>>)>,
+    /// Width of a bucket.
+    pub bucket: Nanos,
+    pub lines: Vec<ChartLine>,
     /// Whether to use a logarithmic y-axis.
     pub log: bool,
 }
@@ -42,6 +43,14 @@ impl Chart {
         // Those of the other chart are the successes and the failures.
         (self.id == "throughput" || self.id == LATENCY_BY_OUTCOME) && index > 0
     }
+}
+
+/// One line of a [`Chart`].
+#[derive(Clone, Debug, PartialEq, Serialize_tuple, Deserialize_tuple)]
+pub struct ChartLine {
+    pub label: String,
+    /// Its value in each bucket. That is `None`, never NaN, if nothing was measured.
+    pub values: Vec<Option<f64>>,
 }
 
 /// One series plotted against another up to the cursor, with the curve that theory predicts.
@@ -72,10 +81,10 @@ pub struct Band {
     pub label: String,
     /// The hue class, which selects the band's color.
     pub hue: u32,
-    /// The start time (ns).
-    pub from: u64,
-    /// The end time (ns).
-    pub to: u64,
+    /// The start time.
+    pub from: Nanos,
+    /// The end time.
+    pub to: Nanos,
 }
 
 /// A timeline lane that shows a count or a level for each bucket since the start of the run.
@@ -85,8 +94,8 @@ pub struct AmountLane {
     pub lane: String,
     /// The text beside the lane.
     pub label: String,
-    /// Width of a bucket (ns).
-    pub bucket: u64,
+    /// Width of a bucket.
+    pub bucket: Nanos,
     /// The value per bucket: the maximum level for a gauge, otherwise the count.
     pub values: Vec<u64>,
     /// Whether the values are levels rather than counts.

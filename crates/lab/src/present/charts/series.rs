@@ -7,7 +7,7 @@ use netsplit_protocols::registry;
 use netsplit_sim::declare::Layout;
 
 use crate::i18n::{labels, text};
-use crate::present::charts::{Chart, LATENCY_BY_OUTCOME, Plot};
+use crate::present::charts::{ChartLine, Chart, LATENCY_BY_OUTCOME, Plot};
 use crate::run::experiment::Experiment;
 use crate::run::recording::metrics::Bucket;
 use crate::run::recording::recorder::SAMPLES_PER_BUCKET;
@@ -47,8 +47,8 @@ pub(crate) fn charts(experiment: &Experiment) -> Vec<Chart> {
     let p99: Vec<Option<f64>> =
         (0..bucket_count).map(|index| experiment.recorder.p99(index..index + 1)).collect();
     let intended_line = intended_line(&p99, &series(&|bucket| bucket?.latencies.intended()?.quantile(0.99)));
-    let mut latency = vec![("p50".to_owned(), p50), ("p99".to_owned(), p99)];
-    latency.extend(intended_line.map(|values| (label("intended"), values)));
+    let mut latency = vec![ChartLine { label: "p50".to_owned(), values: p50 }, ChartLine { label: "p99".to_owned(), values: p99 }];
+    latency.extend(intended_line.map(|values| ChartLine { label: label("intended"), values }));
     let mut charts = vec![
         Chart {
             id: "throughput".to_owned(),
@@ -56,9 +56,9 @@ pub(crate) fn charts(experiment: &Experiment) -> Vec<Chart> {
             unit: "/s".to_owned(),
             bucket,
             lines: vec![
-                (label("ok"), rate(|bucket| bucket.ok)),
-                (label("failed"), rate(|bucket| bucket.failed)),
-                (label("timed-out"), rate(|bucket| bucket.timed_out)),
+                ChartLine { label: label("ok"), values: rate(|bucket| bucket.ok) },
+                ChartLine { label: label("failed"), values: rate(|bucket| bucket.failed) },
+                ChartLine { label: label("timed-out"), values: rate(|bucket| bucket.timed_out) },
             ],
             log: false,
         },
@@ -88,7 +88,7 @@ pub(crate) fn charts(experiment: &Experiment) -> Vec<Chart> {
             label: label("latency-by-outcome"),
             unit: "ms".to_owned(),
             bucket,
-            lines: vec![(label("ok"), ok_p99), (label("failed"), failed_p99)],
+            lines: vec![ChartLine { label: label("ok"), values: ok_p99 }, ChartLine { label: label("failed"), values: failed_p99 }],
             log: true,
         });
     }
@@ -172,7 +172,7 @@ fn algorithm_charts(experiment: &Experiment, bucket: u64, bucket_count: usize) -
         } else {
             gauge_per_bucket(experiment, bucket_count, value)
         };
-        let line = (labels::series(experiment.instance().algorithm(), series), values);
+        let line = ChartLine { label: labels::series(experiment.instance().algorithm(), series), values };
         if let Some(chart) = charts.iter_mut().find(|chart| chart.id == series.chart) {
             chart.lines.push(line);
             continue;
@@ -210,10 +210,7 @@ fn queue_chart(experiment: &Experiment, bucket: u64, bucket_count: usize) -> Opt
     let load = |sample: &Sample, id: usize| sample.load.get(id).map(|load| f64::from(*load));
     let lines = if workers.len() <= MAX_QUEUE_LINES {
         let line = |id: &usize| {
-            (
-                experiment.node_name(*id as u32),
-                mean_per_bucket(experiment, bucket_count, |sample| load(sample, *id)),
-            )
+            ChartLine { label: experiment.node_name(*id as u32), values: mean_per_bucket(experiment, bucket_count, |sample| load(sample, *id)), }
         };
         workers.iter().map(line).collect()
     } else {
@@ -224,7 +221,7 @@ fn queue_chart(experiment: &Experiment, bucket: u64, bucket_count: usize) -> Opt
         });
         let max =
             mean_per_bucket(experiment, bucket_count, |sample| loads(sample).into_iter().reduce(f64::max));
-        vec![(text::translate("chart-mean", &[]), mean), (text::translate("chart-most", &[]), max)]
+        vec![ChartLine { label: text::translate("chart-mean", &[]), values: mean }, ChartLine { label: text::translate("chart-most", &[]), values: max }]
     };
     let label = text::translate("chart-queues", &[]);
     Some(Chart { id: "queues".to_owned(), label, unit: String::new(), bucket, lines, log: false })
@@ -239,10 +236,10 @@ pub(crate) fn plots(experiment: &Experiment) -> Vec<Plot> {
         let series =
             |id: &str| experiment.instance().algorithm().series.iter().position(|series| series.id == id);
         let x_id = plot.x_series;
-        let (y_id, transform_y) = plot.y_series;
+        let y_id = plot.y_series;
         let (x_series, y_series) = (series(x_id)?, series(y_id)?);
         let value = |sample: &Sample, index: usize| sample.values.get(index).copied().flatten();
-        let point = |sample| Some((value(sample, x_series)?, transform_y(value(sample, y_series)?)));
+        let point = |sample| Some((value(sample, x_series)?, (plot.y_fraction)(value(sample, y_series)?)));
         let mut measured: Vec<(f64, f64)> = samples.iter().filter_map(point).collect();
         measured.dedup();
         // Round the right edge up to an even number of at least 4, so that the axis rarely changes.

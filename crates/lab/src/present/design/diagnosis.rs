@@ -26,17 +26,22 @@ pub struct IncidentReport {
     pub failed_requests: u64,
     /// Its cause and its effect in words.
     pub summary: String,
+    /// Whether the summary of the whole run has the same sentences.
+    #[serde(skip)]
+    pub is_in_run_summary: bool,
 }
 
 impl IncidentReport {
-    pub(super) fn new(run: Run<'_>, incident: &Incident) -> Self {
+    pub(super) fn new(run: Run<'_>, incident: &Incident, run_summary: &[Text]) -> Self {
+let sentences = [incident.sentence.clone(), incident.effect()];
         Self {
             from_ns: incident.from,
             to_ns: incident.to,
             part: incident.part().map(|part| run.design().parts[part].name.clone()),
             cause: incident.cause(),
             failed_requests: incident.failed_requests,
-            summary: in_past_tense(&[incident.sentence.clone(), incident.effect()]),
+            summary: in_past_tense(&sentences),
+is_in_run_summary: run_summary.array_windows().any(|pair| *pair == sentences),
         }
     }
 }

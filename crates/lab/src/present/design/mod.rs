@@ -33,7 +33,7 @@ use crate::run::script::{StatementReport, statement_reports};
 pub use diagnosis::IncidentReport;
 use endpoints::EndpointReport;
 pub use endpoints::endpoint_stats;
-pub use evidence::part_evidence;
+pub use evidence::{EvidenceStep, part_evidence};
 pub use stats::part_stats;
 pub use waterfall::{Waterfall, WaterfallSpan, waterfall};
 
@@ -197,7 +197,7 @@ pub fn design_report(experiment: &Experiment) -> Option<DesignReport> {
         parts: (0..parts.len()).map(|part| part_report(experiment, run, part)).collect(),
         bottleneck: diagnosis.part.map(|part| parts[part].name.clone()),
         summary: diagnosis::in_past_tense(&diagnosis.summary),
-        incidents: diagnosis.incidents.iter().map(|incident| IncidentReport::new(run, incident)).collect(),
+        incidents: diagnosis.incidents.iter().map(|incident| IncidentReport::new(run, incident, &diagnosis.summary)).collect(),
         assumptions: diagnosis::assumptions(experiment, run),
         current_bottleneck: bottleneck.part.map(|part| parts[part].name.clone()),
         current_summary: render_text(&bottleneck.sentence, |node| experiment.node_name(node)),

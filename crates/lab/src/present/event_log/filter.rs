@@ -111,11 +111,11 @@ impl FilteredLog {
         self.matching_lines.len() - index
     }
 
-    /// Returns up to `count` matching entries with their line numbers, newest first, after skipping `skip`.
-    pub fn rows(&self, experiment: &Experiment, skip: usize, count: usize) -> Vec<(u64, LogEntry)> {
+    /// Returns up to `count` matching entries, newest first, after skipping `skip`.
+    pub fn rows(&self, experiment: &Experiment, skip: usize, count: usize) -> Vec<LogRow> {
         let visible = self.matching_lines.iter().rev().skip(skip).take(count);
         visible
-            .filter_map(|number| Some((*number, to_entry(experiment, record_at(experiment, *number)?))))
+            .filter_map(|number| Some(LogRow { line: *number, entry: to_entry(experiment, record_at(experiment, *number)?) }))
             .collect()
     }
 
@@ -142,6 +142,14 @@ impl FilteredLog {
     pub fn event_of_line(experiment: &Experiment, line: u64) -> Option<u64> {
         record_at(experiment, line).map(|record| record.source)
     }
+}
+
+/// An entry of the event log.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LogRow {
+    /// Its number in the whole log.
+    pub line: u64,
+    pub entry: LogEntry,
 }
 
 /// Returns the record with this line number, unless the log has dropped it.

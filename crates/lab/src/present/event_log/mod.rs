@@ -8,27 +8,29 @@ mod requests;
 pub(crate) mod sentences;
 mod subject;
 
+use netsplit_sim::time::Nanos;
 use serde::{Deserialize, Serialize};
 
+use crate::run::marks::EventMark;
 use crate::catalog::ids::StringId;
 use crate::catalog::ids::string_id_enum;
 use crate::run::experiment::Experiment;
 use crate::run::recording::records::{LogEvent, LogRecord};
 use sentences::to_entry;
 
-pub use filter::{FilteredLog, LogFilter};
+pub use filter::{LogRow, FilteredLog, LogFilter};
 pub use subject::SentenceParts;
 
-/// A failed operation is a landmark only if the previous failure was longer ago than this (ns).
-const FAILURE_BURST_GAP: u64 = 1_000_000_000;
+/// A failed operation is a landmark only if the previous failure was longer ago than this.
+const FAILURE_BURST_GAP: Nanos = 1_000_000_000;
 
 /// An entry of the event log.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct LogEntry {
     /// The event number. For an entry of a nested instance, it is the main instance's latest event at the time.
     pub event: u64,
-    /// The time of the event (ns).
-    pub time: u64,
+    /// The time of the event.
+    pub time: Nanos,
     /// The node's name. Empty for a fault or action.
     pub node: String,
     /// The id of a [`LogKind`].
@@ -138,7 +140,7 @@ pub(crate) fn landmarks(experiment: &Experiment) -> Vec<u64> {
         }
     }
     // The checkers detect violations after the fact, so these are not in the log.
-    for (_, time) in experiment.checks().violations() {
+    for EventMark { time, .. } in experiment.checks().violations() {
         let index = times.partition_point(|landmark| *landmark < time);
         if times.get(index) != Some(&time) {
             times.insert(index, time);
@@ -171,9 +173,9 @@ impl EventLog<'_> {
         page_at_cursor(self.experiment, kind, before, after)
     }
 
-    /// Returns the sorted times (ns) worth jumping to in the run so far: notable decisions, violations, the
+    /// Returns the sorted times worth jumping to in the run so far: notable decisions, violations, the
     /// start and end of each fault, and the first failure of each burst of failed operations.
-    pub fn landmarks(&self) -> Vec<u64> {
+    pub fn landmarks(&self) -> Vec<Nanos> {
         landmarks(self.experiment)
     }
 }

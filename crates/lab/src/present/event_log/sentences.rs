@@ -5,7 +5,7 @@ use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::Action;
-use netsplit_sim::history::{Cause, Function, Observation, ObservationKind, Operation, Outcome};
+use netsplit_sim::history::{Conditional, Cause, Function, Observation, ObservationKind, Operation, Outcome};
 use serde_json::Value;
 
 use crate::catalog::ids::StringId;
@@ -74,8 +74,8 @@ fn render_record(experiment: &Experiment, log_record: &LogRecord) -> LogEntry {
 /// Returns the log sentence for a note, fault or no-op fault, and `None` for other observations.
 pub(crate) fn observation_sentence(experiment: &Experiment, observation: &Observation) -> Option<String> {
     let kind = match &observation.kind {
-        ObservationKind::Note(text, notable) => LogEvent::Note(text.clone(), *notable),
-        ObservationKind::Fault(index, begins) => LogEvent::Fault { entry: *index, started: *begins },
+        ObservationKind::Note { text, is_notable: notable } => LogEvent::Note(text.clone(), *notable),
+        ObservationKind::Fault { entry: index, is_start: begins } => LogEvent::Fault { entry: *index, started: *begins },
         ObservationKind::NoEffect(index) => LogEvent::NoOp(*index),
         _ => return None,
     };
@@ -135,7 +135,7 @@ fn answer_sentence(
     let id = match operation.function {
         Function::Read => "entry-answered-read",
         // A compare-and-set returns 0 if the key did not hold the expected value.
-        Function::Cas if value == Some(0) => "entry-answered-differs",
+        Function::Cas if Conditional::decode(value) == Conditional::Declined => "entry-answered-differs",
         Function::Delete => "entry-answered-delete",
         _ => "entry-answered-write",
     };

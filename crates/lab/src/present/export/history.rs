@@ -4,11 +4,11 @@
 //! "fail", or "info" if the outcome is unknown, and `f` names the operation. An *object* is the kind of data
 //! that an operation acts on, such as a register, a queue or a lock.
 
-use netsplit_checker::{Call, Event, ObjectCall, Outcome, Record};
+use netsplit_checker::{CasResult, Call, Event, ObjectCall, Outcome, Record};
 use netsplit_protocols::operations;
 use netsplit_protocols::operations::{Model, ReplicatedType};
 use netsplit_protocols::parts::names;
-use netsplit_sim::history::{Function, Step};
+use netsplit_sim::history::{Conditional, Function, Step};
 use serde_json::{Value, json};
 
 use crate::present::presenter::presenter;
@@ -120,23 +120,51 @@ fn object_operation(experiment: &Experiment, record: &Record, call: &ObjectCall)
         }
         other => other.id(),
     };
-    // These operations return 0 if the server declined them.
-    let may_fail = matches!(function, Function::Transfer | Function::Remove | Function::Erase);
-    let returned_zero = answer == Some(Some(0));
-    ObjectOperation { name, value, rejected: may_fail && returned_zero }
+    let is_conditional = matches!(function, Function::Transfer | Function::Remove | Function::Erase);
+    let rejected = is_conditional && answer.map(Conditional::decode) == Some(Conditional::Declined);
+    ObjectOperation { name, value, rejected }
+}
+
+/// The `type` of a record in Jepsen's histories.
+#[derive(Clone, Copy)]
+pub(super) enum RecordType {
+    Invoke,
+    Ok,
+    Fail,
+    /// The outcome is unknown.
+    Info,
+}
+
+impl RecordType {
+    pub(super) fn of(record: &Record) -> Self {
+        match record.entry {
+            Event::Invoke(_) => Self::Invoke,
+            Event::Complete { outcome: Outcome::Ok(_), .. } => Self::Ok,
+            Event::Complete { outcome: Outcome::Fail(_), .. } => Self::Fail,
+            Event::Complete { outcome: Outcome::Unknown(_), .. } => Self::Info,
+        }
+    }
+
+    pub(super) fn id(self) -> &'static str {
+        match self {
+            Self::Invoke => "invoke",
+            Self::Ok => "ok",
+            Self::Fail => "fail",
+            Self::Info => "info",
+        }
+    }
 }
 
 /// Formats a history record as one line of JSON, following the conventions of Jepsen and Maelstrom.
 pub fn history_line(experiment: &Experiment, record: &Record) -> String {
     let Some(call) = experiment.instance().history().call(record) else { return String::new() };
-    let (mut kind, outcome) = match &record.entry {
-        Event::Invoke(_) => ("invoke", None),
-        Event::Complete { outcome: Outcome::Ok(value), .. } => ("ok", Some(*value)),
-        Event::Complete { outcome: Outcome::Fail(_), .. } => ("fail", None),
-        Event::Complete { outcome: Outcome::Unknown(_), .. } => ("info", None),
-    };
+    let mut record_type = RecordType::of(record);
+    let outcome = match &record.entry {
+ Event::Complete { outcome: Outcome::Ok(value), .. } => Some(*value),
+ _ => None,
+};
     if call.key().is_none()
-        && let Some(line) = presenter(experiment).keyless_history_line(experiment, record, kind)
+        && let Some(line) = presenter(experiment).keyless_history_line(experiment, record)
     {
         return line;
     }
@@ -150,12 +178,12 @@ pub fn history_line(experiment: &Experiment, record: &Record) -> String {
         Call::Other(object_call) => {
             let operation = object_operation(experiment, record, object_call);
             if operation.rejected {
-                kind = "fail";
+                record_type = RecordType::Fail;
             }
             (operation.name, operation.value)
         }
     };
-    let mut line = json!({ "process": record.process, "type": kind, "f": name });
+    let mut line = json!({ "process": record.process, "type": record_type.id(), "f": name });
     // Operations on several keys get no `key`. A read of all balances is recognized by its JSON object.
     let spans_keys = ["transfer", "txn"].contains(&name) || value.is_object();
     let object_key = match call {
@@ -179,9 +207,8 @@ pub fn history_line(experiment: &Experiment, record: &Record) -> String {
     }
     line["value"] = value;
     line["time"] = json!(record.time);
-    // A compare-and-set returns 0 if the comparison failed.
     if let (Call::Cas { .. }, Some(result)) = (call, outcome) {
-        line["result"] = json!(result != Some(0));
+        line["result"] = json!(CasResult::decode(result) == CasResult::Swapped);
     }
     if let Event::Complete { outcome: Outcome::Fail(cause) | Outcome::Unknown(cause), .. } = &record.entry {
         line["error"] = json!(cause.id());

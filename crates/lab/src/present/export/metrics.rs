@@ -5,6 +5,7 @@ use netsplit_scenario::json;
 use serde_json::Value;
 
 use super::csv::csv_field;
+use crate::present::charts::ChartLine;
 use crate::i18n::labels;
 use crate::present::report::Queue;
 use crate::run::design::member_names;
@@ -37,7 +38,7 @@ pub fn csv(experiment: &Experiment) -> String {
     }
     let mut columns: Vec<(String, &[Option<f64>])> = Vec::new();
     for chart in &charts {
-        for (label, values) in &chart.lines {
+        for ChartLine { label, values } in &chart.lines {
             let unit = if chart.unit.is_empty() { String::new() } else { format!(" ({})", chart.unit) };
             columns.push((format!("{}: {label}{unit}", chart.label), values));
         }

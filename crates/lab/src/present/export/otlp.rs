@@ -5,14 +5,15 @@
 
 use std::collections::BTreeMap;
 
+use netsplit_sim::time::Nanos;
 use netsplit_scenario::design::{Category, Part, is_write_endpoint};
 use netsplit_scenario::json;
 
 use crate::run::design::{Action, Ending, Run, Span, SpanKind, Trace};
 use crate::run::experiment::Experiment;
 
-/// The Unix time of the start of every run: 2025-01-01 00:00 UTC (ns).
-const EPOCH: u64 = 1_735_689_600_000_000_000;
+/// The Unix time of the start of every run: 2025-01-01 00:00 UTC.
+const EPOCH: Nanos = 1_735_689_600_000_000_000;
 /// The size at which a node's spans are written, so that the whole export is never held in memory.
 const BATCH_BYTES: usize = 64 << 10;
 const STATUS_CODE_ERROR: u8 = 2;

@@ -4,12 +4,12 @@ use std::fmt::Write as _;
 
 use netsplit_stage::poster::Poster;
 use netsplit_stage::svg::{escape, group};
-use netsplit_stage::{Actor, Color, InFlight, Options, Point, Shape, Snapshot, describe_board};
+use netsplit_stage::{Size, Actor, Color, InFlight, Options, Point, Shape, Snapshot, describe_board};
 
 const TOKENS: &str = include_str!("../../../../../static/css/tokens.css");
 
-/// The usual size of the map and the board together, as `(width, height)`.
-pub const DEFAULT_SIZE: (f64, f64) = (1280.0, 520.0);
+/// The usual size of the map and the board together.
+pub const DEFAULT_SIZE: Size = Size { width: 1280.0, height: 520.0 };
 
 /// Returns the value of a CSS custom property in the light theme. Programs other than browsers do not support
 /// custom properties, so the file must contain the values.
@@ -31,13 +31,13 @@ pub(crate) fn svg(
     let poster = Poster::new(snapshot, options, messages, caption);
     let nodes = snapshot.actors.iter().map(Actor::description);
     let description: Vec<String> = nodes.chain(describe_board(snapshot)).collect();
-    document((options.width, poster.height), title, &description.join(". "), &poster.layers)
+    document(Size { width: options.width, height: poster.height }, title, &description.join(". "), &poster.layers)
 }
 
 /// Writes an SVG file with groups of shapes, each at its offset.
-pub fn document(size: (f64, f64), title: &str, description: &str, layers: &[(Point, Vec<Shape>)]) -> String {
+pub fn document(size: Size, title: &str, description: &str, layers: &[(Point, Vec<Shape>)]) -> String {
     let css_color = |color: Color| light_theme_value(color.token()).to_owned();
-    let (width, height) = (size.0.ceil(), size.1.ceil());
+    let (width, height) = (size.width.ceil(), size.height.ceil());
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
          role=\"img\" aria-labelledby=\"title desc\" font-family=\"{}\">\n<title id=\"title\">{}</title>\n<desc id=\"desc\">{}</desc>\n\

@@ -4,7 +4,7 @@
 //! pixels.
 
 use netsplit_stage::drawing::Drawing;
-use netsplit_stage::{Options, point, rect};
+use netsplit_stage::{Size, Options, point, rect};
 
 use super::poster;
 use crate::i18n::numbers::format_time;
@@ -43,7 +43,7 @@ pub fn space_time(diagram: &SpaceTime, legend: &[LegendEntry], title: &str, past
         );
     }
     plot.draw_labels(&mut drawing);
-    let size = (area.right() + RIGHT_MARGIN, area.bottom() + BOTTOM_MARGIN);
+    let size = Size { width: area.right() + RIGHT_MARGIN, height: area.bottom() + BOTTOM_MARGIN };
     poster::document(size, title, &describe(diagram), &[(point(0.0, 0.0), drawing.shapes().to_vec())])
 }
 
@@ -61,6 +61,6 @@ fn describe(diagram: &SpaceTime) -> String {
 
 /// Renders the nodes, cut links and messages of one frame. A frame has no board; [`poster::svg`] draws that too.
 pub fn stage(frame: &Frame, legend: &[LegendEntry], title: &str) -> String {
-    let options = Options::new(poster::DEFAULT_SIZE.0, poster::DEFAULT_SIZE.1);
+    let options = Options::new(poster::DEFAULT_SIZE.width, poster::DEFAULT_SIZE.height);
     poster::svg(&plain_snapshot(frame), &options, &messages_in_flight(frame, legend), title, "")
 }

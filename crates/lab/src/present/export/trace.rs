@@ -3,12 +3,13 @@
 //! There are two formats: lines of JSON, and a log for ShiViz, a tool that visualizes vector clocks.
 
 use netsplit_protocols::parts::names::Naming;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::history::ObservationKind;
-use netsplit_sim::trace::Kind;
+use netsplit_sim::trace::{NO_EVENT, Kind};
 
 use crate::catalog::ids::StringId;
 use crate::present::event_log::sentences::observation_sentence;
-use crate::present::spacetime::clocks::LogicalClocks;
+use crate::present::spacetime::clocks::{VectorEntry, LogicalClocks};
 use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
 use crate::run::numbering::{locate_event, message_label};
@@ -110,14 +111,14 @@ fn host_name(experiment: &Experiment, node: u32) -> String {
 
 /// Calls `write` with one line of JSON for each event in `from..=to`.
 ///
-/// Every line has `event`, `time` (ns), `kind` and `node`. The fields `cause`, `peer`, `message`, `sent` (ns)
+/// Every line has `event`, `time`, `kind` and `node`. The fields `cause`, `peer`, `message`, `sent`
 /// and `text` are present if they apply. A lost message gets its own line, with the number of the event
 /// during which it was lost. The `node` of every fault and action is `environment`.
 ///
 /// The events of nested instances, such as a design's database, appear in between. They also have an `instance`, and
 /// their numbers start at 10¹². Each of their important decisions gets one more line, whose `kind` is `note`, with the
 /// number of the main instance's latest event.
-pub fn json_lines(experiment: &Experiment, from: u64, to: u64, write: &mut dyn FnMut(&str)) {
+pub fn json_lines(experiment: &Experiment, from: Nanos, to: Nanos, write: &mut dyn FnMut(&str)) {
     let mut reader = TraceReader::new(experiment, from, to);
     while reader.next_json_lines(experiment, write) {}
 }
@@ -140,7 +141,7 @@ fn write_json(
         line.push_str(",\"instance\":");
         line.push_str(&json_string(locate_event(experiment, record.event).0.name()));
     }
-    if record.cause > 0 {
+    if record.cause != NO_EVENT {
         line.push_str(",\"cause\":");
         line.push_str(&record.cause.to_string());
     }
@@ -163,7 +164,7 @@ fn write_json(
     write(&line);
     if record.is_nested() && record.kind != Kind::Lost {
         let observations = window.observations_of(record.event);
-        for note in observations.filter(|note| matches!(note.kind, ObservationKind::Note(_, true))) {
+        for note in observations.filter(|note| matches!(note.kind, ObservationKind::Note { is_notable: true, .. })) {
             let text = json_string(&observation_sentence(experiment, note).unwrap_or_default());
             write(&format!("{},\"text\":{text}}}\n", start(main_event, note.time, "note", note.node.0)));
         }
@@ -185,7 +186,7 @@ pub fn shiviz(experiment: &Experiment, from: u64, to: u64, write: &mut dyn FnMut
         let mut line = window.sentence(experiment, record).replace('\n', " ");
         line.push('\n');
         line.push_str(&host_name(experiment, record.node));
-        for (index, (node, count)) in clock.vector.iter().enumerate() {
+        for (index, VectorEntry { node, events: count }) in clock.vector.iter().enumerate() {
             line.push_str(if index == 0 { " {" } else { ", " });
             line.push_str(&json_string(&host_name(experiment, *node)));
             line.push(':');

@@ -9,11 +9,14 @@
 
 mod build;
 pub(crate) mod kinds;
+mod items;
 mod node;
 mod node_cache;
 mod sharding;
 
 use serde::{Deserialize, Serialize};
+
+pub use self::items::{BadgeFrame, CellFrame, FactFrame, LostWriteFrame, MovedKeysFrame, QueueFrame, RangeFrame, StripFrame, TableFrame, TableRowFrame, TimerFrame, TreeFrame, TreeRowFrame, WritesFrame};
 
 pub use build::{FrameUpdate, update_frame};
 pub use kinds::NodeStatus;
@@ -71,13 +74,10 @@ pub struct GroupFrame {
 pub struct ShardingFrame {
     /// Each server's share of the keys and the load.
     pub shares: Vec<ShareFrame>,
-    /// The ranges or slots in key order, as `(label, relative width, hue, is stable)`. A range is not
-    /// stable while it is in transition, such as being moved. Empty if the system uses a hash ring.
+    /// The ranges or slots in key order.
     #[serde(rename = "map")]
-    pub ranges: Vec<(String, u32, u32, bool)>,
-    /// The fraction of keys that has moved so far, as `(actual, theory, modulo)`. For comparison, `theory` is
-    /// the expected fraction, and `modulo` is the fraction that placing keys by `hash % N` would move.
-    pub moved: Option<(f64, f64, f64)>,
+    pub ranges: Vec<RangeFrame>,
+    pub moved: Option<MovedKeysFrame>,
     /// The number of requests so far that reached the wrong server.
     pub misrouted: Option<u64>,
 }
@@ -100,8 +100,8 @@ pub struct ShareFrame {
 /// Where a key is stored, and how requests reach it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct KeyFrame {
-    /// The steps that map the key to its shard, each as `(label, value)`.
-    pub hash: Vec<(String, String)>,
+    /// The steps that map the key to its shard.
+    pub hash: Vec<FactFrame>,
     /// The key's position on the hash ring, from 0 to 1.
     pub at: Option<f64>,
     /// The node that currently serves the key, if any.
@@ -155,16 +155,13 @@ pub struct NodeFrame {
     pub caption: String,
     /// Whether the process is running: "up", "crashed", "paused" or "absent".
     pub status: String,
-    /// Badges as `(kind, amount)`, such as `("slow", "×8")`. The kind is a fault type or a system's own badge
-    /// id.
-    pub badges: Vec<(String, String)>,
-    /// The work queue, as `(in service, waiting, limit)`. A limit of 0 means unbounded.
-    pub queue: Option<(u32, u32, u32)>,
+    pub badges: Vec<BadgeFrame>,
+    pub queue: Option<QueueFrame>,
     /// The remaining fraction of a timer, such as the election timeout. It is drawn as an arc around the
     /// node.
     pub gauge: Option<f32>,
-    /// The last log entries, as `(label, hue, is committed)`.
-    pub cells: Vec<(String, u32, bool)>,
+    /// The last log entries.
+    pub cells: Vec<CellFrame>,
     /// The title of `cells` if they are not a log, such as "copies". Only
     /// [`inspect_node`] sets it.
     #[serde(default, skip_serializing_if = "String::is_empty")]
@@ -174,18 +171,13 @@ pub struct NodeFrame {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[serde(rename = "told")]
     pub unsafe_writes: Option<Box<UnsafeWritesFrame>>,
-    /// Labeled values from the node's state, as `(label, value)`. A plain line of text has an empty label.
-    pub facts: Vec<(String, String)>,
-    /// Tables for the inspector, as `(title, rows)`. A row is `(label, value, hue)`.
-    pub tables: Vec<(String, Vec<(String, String, u32)>)>,
-    /// Key ranges for the inspector, as `(title, ranges)`. A range is `(label, relative width, hue, is
-    /// stable)`.
+    /// Labeled values from the node's state.
+    pub facts: Vec<FactFrame>,
+    pub tables: Vec<TableFrame>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub strips: Vec<(String, Vec<(String, u32, u32, bool)>)>,
-    /// Trees for the inspector, as `(title, rows)`. A row is `(depth, label, value, hue)`, and rows are in
-    /// preorder.
+    pub strips: Vec<StripFrame>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub trees: Vec<(String, Vec<(u8, String, String, u32)>)>,
+    pub trees: Vec<TreeFrame>,
     /// A description for screen readers, such as "n1, Leader, term 3, slow ×8".
     pub name_in_words: String,
     /// Details that only the inspector requests.
@@ -205,18 +197,16 @@ pub struct UnsafeWritesFrame {
     pub later_entries: u64,
     /// The number of acknowledged writes that this node has discarded.
     pub lost: u64,
-    /// The most recently discarded writes, as `(label, hue)`. Empty unless the loss is recent.
+    /// The most recently discarded writes. Empty unless the loss is recent.
     #[serde(rename = "gone")]
-    pub recently_lost: Vec<(String, u32)>,
+    pub recently_lost: Vec<LostWriteFrame>,
 }
 
 /// A node's timers, disk, clock and restart history.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct NodeInternals {
-    /// The running timers, as `(label, remaining, total)`, measured on the node's own clock.
-    pub timers: Vec<(String, u64, u64)>,
-    /// The number of disk writes, as `(total, not yet durable)`.
-    pub writes: (u64, u64),
+    pub timers: Vec<TimerFrame>,
+    pub writes: WritesFrame,
     /// When the next disk sync will complete.
     pub next_sync: Option<u64>,
     /// The reading of the node's own clock.

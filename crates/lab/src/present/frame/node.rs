@@ -7,7 +7,7 @@ use netsplit_protocols::parts::names;
 use netsplit_sim::NodeId;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::small::Map;
-use netsplit_sim::view::{ClusterView, Detail, Item, Mark, RingArc, UnsafeWrites};
+use netsplit_sim::view::{WorkQueue, NodeBadge, PeerState, TableRow, ClusterView, Detail, Item, Mark, RingArc, UnsafeWrites};
 
 use crate::catalog::ids::StringId;
 use crate::i18n::labels;
@@ -15,7 +15,7 @@ use crate::i18n::numbers::{format_duration, format_time};
 use crate::i18n::text::{self, render_localized};
 use crate::present::frame::build::active_faults;
 use crate::present::frame::kinds::NodeStatus;
-use crate::present::frame::{Incarnation, NodeFrame, UnsafeWritesFrame};
+use crate::present::frame::{WritesFrame, RangeFrame, TreeRowFrame, TableRowFrame, QueueFrame, TableFrame, FactFrame, BadgeFrame, TimerFrame, TreeFrame, LostWriteFrame, StripFrame, CellFrame, Incarnation, NodeFrame, UnsafeWritesFrame};
 use crate::run::experiment::Experiment;
 use crate::run::numbering::{core_of, whole_core};
 
@@ -34,7 +34,8 @@ pub fn inspect_node(experiment: &Experiment, id: u32) -> NodeFrame {
     let mut frame = node_frame(experiment, id, Detail::Full, badges.remove(&id).unwrap_or_default());
     let node = NodeId(id);
     let internals = frame.internals.get_or_insert_default();
-    internals.writes = core.write_counts(node);
+    let writes = core.write_counts(node);
+internals.writes = WritesFrame { total: writes.total, unsynced: writes.at_risk };
     internals.next_sync = core.next_sync(node);
     internals.clock = core.clock(node);
     internals.incarnations = incarnations(experiment, id);
@@ -61,9 +62,9 @@ fn incarnations(experiment: &Experiment, id: u32) -> Vec<Incarnation> {
 }
 
 /// Returns the badges for active faults, as `(kind, amount)` per node.
-pub(super) fn fault_badges(experiment: &Experiment) -> Map<u32, Vec<(String, String)>> {
+pub(super) fn fault_badges(experiment: &Experiment) -> Map<u32, Vec<BadgeFrame>> {
     let core = whole_core(experiment);
-    let mut badges: Map<u32, Vec<(String, String)>> = Map::new();
+    let mut badges: Map<u32, Vec<BadgeFrame>> = Map::new();
     for (_, fault) in active_faults(core) {
         let kind = fault.kind.fault_type().id();
         let amount = match &fault.kind {
@@ -74,11 +75,11 @@ pub(super) fn fault_badges(experiment: &Experiment) -> Map<u32, Vec<(String, Str
             FaultKind::FillDisk => String::new(),
             FaultKind::ClockOffset(offset) => format_offset(*offset),
             FaultKind::ClockDrift(ppm) => format!("{ppm:+} ppm"),
-            FaultKind::HotKey(key, share) => {
+            FaultKind::HotKey { key, fraction: share } => {
                 // A hot key affects the workload, so its badge goes on the node that owns the key.
                 if let Some(node) = experiment.simulation.key_owner(*key) {
                     let amount = format!("{} {} %", names::format_key(*key), (share * 100.0) as u32);
-                    badges.get_or_insert_with(node, Vec::new).push((kind.to_owned(), amount));
+                    badges.get_or_insert_with(node, Vec::new).push(BadgeFrame { kind: kind.to_owned(), amount });
                 }
                 continue;
             }
@@ -91,16 +92,16 @@ pub(super) fn fault_badges(experiment: &Experiment) -> Map<u32, Vec<(String, Str
             _ => true,
         };
         for node in core.selected(&fault.from).into_iter().filter(is_affected) {
-            badges.get_or_insert_with(node.0, Vec::new).push((kind.to_owned(), amount.clone()));
+            badges.get_or_insert_with(node.0, Vec::new).push(BadgeFrame { kind: kind.to_owned(), amount: amount.clone() });
         }
     }
     badges
 }
 
 /// Adds the badges that show how other nodes regard a node, such as a backend that a balancer has excluded.
-pub(super) fn add_peer_badges(badges: &mut Map<u32, Vec<(String, String)>>, overview: &ClusterView) {
-    for (node, badge) in &overview.badges {
-        badges.get_or_insert_with(*node, Vec::new).push(((*badge).to_owned(), String::new()));
+pub(super) fn add_peer_badges(badges: &mut Map<u32, Vec<BadgeFrame>>, overview: &ClusterView) {
+    for NodeBadge { node, id: badge } in &overview.badges {
+        badges.get_or_insert_with(*node, Vec::new).push(BadgeFrame { kind: (*badge).to_owned(), amount: String::new() });
     }
 }
 
@@ -114,7 +115,7 @@ pub(super) fn node_frame(
     experiment: &Experiment,
     id: u32,
     detail: Detail,
-    badges: Vec<(String, String)>,
+    badges: Vec<BadgeFrame>,
 ) -> NodeFrame {
     let core = core_of(experiment, id);
     let (meta, state) = (&core.meta[id as usize], &core.nodes[id as usize]);
@@ -154,7 +155,7 @@ pub(super) fn node_frame(
         ..NodeFrame::default()
     };
     if meta.workers > 0 {
-        frame.queue = Some((state.busy, state.queued, meta.queue_limit));
+        frame.queue = Some(QueueFrame { in_service: state.busy, waiting: state.queued, limit: meta.queue_limit });
     }
     for item in view.items {
         add_item(experiment, &mut frame, item, detail);
@@ -166,48 +167,51 @@ pub(super) fn node_frame(
 /// Translates one item of a node's view and adds it to the node's frame.
 fn add_item(experiment: &Experiment, frame: &mut NodeFrame, item: Item, detail: Detail) {
     match item {
-        Item::Fact(label, value) => frame.facts.push((text::translate_label(label), render_localized(value))),
-        Item::Timer(label, remaining, total) => {
+        Item::Fact { label, value } => frame.facts.push(FactFrame { label: text::translate_label(label), value: render_localized(value) }),
+        Item::Timer { label, remaining, total } => {
             frame.gauge = Some(remaining as f32 / total.max(1) as f32);
             if detail == Detail::Full {
                 let timers = &mut frame.internals.get_or_insert_default().timers;
-                timers.push((text::translate_label(label), remaining, total));
+                timers.push(TimerFrame { label: text::translate_label(label), remaining, total });
             }
         }
-        Item::Queue(busy, waiting, limit) => frame.queue = Some((busy, waiting, limit)),
+        Item::Queue(WorkQueue { in_service, waiting, limit }) => {
+let limit = limit.map_or(QueueFrame::UNBOUNDED, u32::from);
+frame.queue = Some(QueueFrame { in_service, waiting, limit });
+}
         // Only the space-time diagram shows these intervals.
         Item::TimelineInterval(_) => {}
-        Item::Interval(label, from, to) | Item::Clock(label, from, to) => {
+        Item::Interval { label, start: from, end: to } | Item::Clock { label, earliest: from, latest: to } => {
             let span = format!("{} – {}", format_time(from), format_time(to));
-            frame.facts.push((text::translate_label(label), span));
+            frame.facts.push(FactFrame { label: text::translate_label(label), value: span });
         }
-        Item::Cells(title, cells) => {
+        Item::Cells { label: title, cells } => {
             // Cells are assumed to be a log, so only other kinds of cells need a title.
             if detail == Detail::Full && !title.ends_with("log") {
                 frame.cells_title = text::translate_label(title);
             }
-            frame.cells = cells.into_iter().map(|cell| (cell.label, cell.hue, cell.solid)).collect();
+            frame.cells = cells.into_iter().map(|cell| CellFrame { label: cell.label, hue: cell.hue, is_committed: cell.solid }).collect();
         }
         Item::UnsafeWrites(UnsafeWrites { unreplicated, later_entries, lost, recently_lost }) => {
             // `alone` counts the writes that only this node has, and `gone` lists recently lost ones.
             let unreplicated = if unreplicated > NORMAL_REPLICATION_LAG { unreplicated } else { 0 };
             let recently_lost: Vec<_> =
-                recently_lost.into_iter().map(|cell| (cell.label, cell.hue)).collect();
+                recently_lost.into_iter().map(|cell| LostWriteFrame { label: cell.label, hue: cell.hue }).collect();
             let is_noteworthy = unreplicated > 0 || !recently_lost.is_empty();
             frame.unsafe_writes = is_noteworthy
                 .then(|| Box::new(UnsafeWritesFrame { unreplicated, later_entries, lost, recently_lost }));
         }
-        Item::Strip(title, ranges) => {
+        Item::Strip { label: title, ranges } => {
             let ranges = ranges
                 .into_iter()
-                .map(|range| (render_localized(range.label), range.width, range.hue, range.solid));
-            frame.strips.push((text::translate_label(title), ranges.collect()));
+                .map(|range| RangeFrame { label: render_localized(range.label), width: range.width, hue: range.hue, is_stable: range.solid });
+            frame.strips.push(StripFrame { title: text::translate_label(title), ranges: ranges.collect() });
         }
-        Item::Tree(title, rows) => {
+        Item::Tree { label: title, rows } => {
             let rows = rows
                 .into_iter()
-                .map(|row| (row.depth, render_localized(row.label), render_localized(row.value), row.hue));
-            frame.trees.push((text::translate_label(title), rows.collect()));
+                .map(|row| TreeRowFrame { depth: row.depth, label: render_localized(row.label), value: render_localized(row.value), hue: row.hue });
+            frame.trees.push(TreeFrame { title: text::translate_label(title), rows: rows.collect() });
         }
         Item::Ring(arcs) => {
             // The ring appears twice: unrolled into a strip, which shows each owner's share, and as a table.
@@ -216,27 +220,27 @@ fn add_item(experiment: &Experiment, frame: &mut NodeFrame, item: Item, detail: 
                 // Hue 0 is neutral, so the owners' hues start at 1.
                 let hue = arc.owner + 1;
                 let is_stable = arc.moving_from.is_none();
-                (experiment.node_name(arc.owner), width, hue, is_stable)
+                RangeFrame { label: experiment.node_name(arc.owner), width, hue, is_stable }
             };
-            frame.strips.push((text::translate("ring-title", &[]), arcs.iter().map(segment).collect()));
+            frame.strips.push(StripFrame { title: text::translate("ring-title", &[]), ranges: arcs.iter().map(segment).collect() });
             let rows = arcs.iter().map(|arc| {
                 let range = format!("{:08x}–{:08x}", arc.from, arc.to);
-                (range, experiment.node_name(arc.owner), arc.owner)
+                TableRowFrame { label: range, value: experiment.node_name(arc.owner), hue: arc.owner }
             });
-            frame.tables.push((text::translate("ring-title", &[]), rows.collect()));
+            frame.tables.push(TableFrame { title: text::translate("ring-title", &[]), rows: rows.collect() });
         }
-        Item::Table(title, rows) => {
-            let rows = rows.into_iter().map(|(name, state, hue)| (name, render_localized(state), hue));
-            frame.tables.push((text::translate_label(title), rows.collect()));
+        Item::Table { label: title, rows } => {
+            let rows = rows.into_iter().map(|row| TableRowFrame { label: row.name, value: render_localized(row.value), hue: row.hue });
+            frame.tables.push(TableFrame { title: text::translate_label(title), rows: rows.collect() });
         }
-        Item::Matrix(title, rows) => {
+        Item::Matrix { label: title, peers: rows } => {
             let rows = rows
                 .into_iter()
-                .map(|(node, state, hue)| (experiment.node_name(node), render_localized(state), hue));
-            frame.tables.push((text::translate_label(title), rows.collect()));
+                .map(|peer| TableRowFrame { label: experiment.node_name(peer.node), value: render_localized(peer.state), hue: peer.hue });
+            frame.tables.push(TableFrame { title: text::translate_label(title), rows: rows.collect() });
         }
         Item::Line(line) => {
-            frame.facts.push((String::new(), text::render_text(&line, |node| experiment.node_name(node))));
+            frame.facts.push(FactFrame { label: String::new(), value: text::render_text(&line, |node| experiment.node_name(node)) });
         }
     }
 }
@@ -263,8 +267,8 @@ fn accessible_name(frame: &NodeFrame) -> String {
         }
     }
     // Skip the badges that would repeat the status.
-    let badges = frame.badges.iter().filter(|(kind, _)| *kind != frame.status && kind != "crash");
-    for (kind, amount) in badges {
+    let badges = frame.badges.iter().filter(|BadgeFrame { kind, .. }| *kind != frame.status && kind != "crash");
+    for BadgeFrame { kind, amount } in badges {
         parts.push(format!("{} {amount}", labels::fault(kind)).trim_end().to_owned());
     }
     if let Some(unsafe_writes) = &frame.unsafe_writes {

@@ -1,10 +1,10 @@
 //! Builds the frames that show how keys are sharded across servers, and where a single key is stored.
 
 use netsplit_protocols::parts::names;
-use netsplit_sim::view::{KeyLocation, Partitioning, ServerShare};
+use netsplit_sim::view::{HashStep, RequestCount, KeyLocation, Partitioning, ServerShare};
 
 use crate::i18n::text;
-use crate::present::frame::{KeyFrame, NodeFrame, ShardingFrame, ShareFrame};
+use crate::present::frame::{FactFrame, MovedKeysFrame, RangeFrame, KeyFrame, NodeFrame, ShardingFrame, ShareFrame};
 use crate::run::experiment::Experiment;
 
 /// The period over which a server's load is measured.
@@ -31,11 +31,11 @@ pub(super) fn sharding_frame(
     let map = sharding
         .ranges
         .iter()
-        .map(|range| (text::render_localized(range.label.clone()), range.width, range.hue, range.solid));
+        .map(|range| RangeFrame { label: text::render_localized(range.label.clone()), width: range.width, hue: range.hue, is_stable: range.solid });
     Some(Box::new(ShardingFrame {
         shares: sharding.shares.iter().zip(&recent).map(share).collect(),
         ranges: map.collect(),
-        moved: sharding.moved.map(|moved| (moved.share, moved.theory, moved.modulo)),
+        moved: sharding.moved.map(|moved| MovedKeysFrame { share: moved.share, theory: moved.theory, modulo: moved.modulo }),
         misrouted: sharding.misrouted,
     }))
 }
@@ -47,7 +47,7 @@ fn recent_requests(experiment: &Experiment, shares: &[ServerShare]) -> Vec<u64> 
     let window_start = experiment.recorder.samples_between(0, now.saturating_sub(LOAD_WINDOW_NS)).last();
     let served_before = |node: u32| {
         let served = window_start.map_or(&[][..], |sample| &sample.requests_served);
-        served.iter().find(|(server, _)| *server == node).map_or(0, |(_, served)| *served)
+        served.iter().find(|RequestCount { node: server, .. }| *server == node).map_or(0, |RequestCount { requests: served, .. }| *served)
     };
     let served_since =
         |share: &ServerShare| share.requests.checked_sub(served_before(share.node)).unwrap_or(share.requests);
@@ -65,12 +65,12 @@ pub fn locate_key(experiment: &Experiment, key: &str) -> Option<KeyFrame> {
     let location = experiment.simulation.locate_key(key)?;
     let KeyLocation { hash, ring_position, owner, replicas, next_owner, route } = location;
     // The steps start from the name that the servers hash.
-    let raw_name = names::key_named(key).map(|key| ("key-stored-as", names::raw_key(key)));
+    let raw_name = names::key_named(key).map(|key| HashStep { label: "key-stored-as", value: names::raw_key(key) });
     Some(KeyFrame {
         hash: raw_name
             .into_iter()
             .chain(hash)
-            .map(|(label, value)| (text::translate_label(label), value))
+            .map(|step| FactFrame { label: text::translate_label(step.label), value: step.value })
             .collect(),
         at: ring_position.map(ring_fraction),
         owner: owner.map(|node| experiment.node_name(node)),

@@ -6,7 +6,7 @@ use netsplit_scenario::Scenario;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 
-use crate::check::period::Period;
+use crate::run::marks::Period;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, PropertyKind, violations};
 use crate::present::narration::reasons::current_reasons;
 use crate::present::narration::service::progress;

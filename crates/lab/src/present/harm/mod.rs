@@ -17,10 +17,10 @@ mod work;
 use netsplit_protocols::parts::narration::Progress;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 use serde::{Deserialize, Serialize};
 
-use crate::check::period::Period;
+use crate::run::marks::{Period, EventMark};
 use crate::check::promises::CheckResult;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::{ACKED_WRITES_SURVIVE, DURABLE};
@@ -70,12 +70,12 @@ pub struct Harm {
     pub operations: Operations,
     /// The names of the affected clients, if it spares the others.
     pub clients: Vec<String>,
-    /// The number of violations, failed requests or slow requests, or the length of an outage (ns). For work, it is the time
-    /// lost (ns).
-    pub amount: u64,
-    /// Its start and its end (ns). One that still goes on ends with the period that was looked at. For a violation, both
+    /// The number of violations, failed requests or slow requests, or the length of an outage. For work, it is the time
+    /// lost.
+    pub amount: Nanos,
+    /// Its start and its end. One that still goes on ends with the period that was looked at. For a violation, both
     /// are the time of its first occurrence.
-    pub from_ns: u64,
+    pub from_ns: Nanos,
     pub to_ns: u64,
     pub is_ongoing: bool,
 }
@@ -100,7 +100,7 @@ impl Harm {
             _ if result.id == ACKED_WRITES_SURVIVE => HarmKind::LostData,
             _ => HarmKind::WrongData,
         };
-        let time = result.first.map_or(0, |(_, time)| time);
+        let time = result.first.map_or(0, |EventMark { time, .. }| time);
         let harm = Self::new(kind, result.number.max(1), Period { from: time, to: time }, false);
         Self { promise: Some(result.id.clone()), ..harm }
     }

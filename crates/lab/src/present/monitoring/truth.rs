@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use netsplit_sim::time::Nanos;
+
 use super::Dashboard;
 use crate::run::experiment::statistics::ended_in_last_second;
 use crate::run::recording::metrics::Bucket;
@@ -12,18 +14,18 @@ const MIN_REQUESTS: u64 = 150;
 const MIN_REQUESTS_FOR_P99: u64 = 500;
 /// The most buckets that a point covers.
 const MAX_BUCKETS: u64 = 5;
-/// Buckets are not combined beyond this time, which would blur the start of an outage (ns).
-const MAX_WINDOW: u64 = 6_000_000_000;
+/// Buckets are not combined beyond this time, which would blur the start of an outage.
+const MAX_WINDOW: Nanos = 6_000_000_000;
 
 impl Dashboard<'_> {
-    /// Returns the time between two points of a true series (ns).
-    pub fn truth_step(&self) -> u64 {
+    /// Returns the time between two points of a true series.
+    pub fn truth_step(&self) -> Nanos {
         self.board_truth_step().unwrap_or(self.experiment.recorder.metrics().bucket_width)
     }
 
-    /// Returns one of the [`TRUTHS`](netsplit_scenario::monitoring::TRUTHS) from the time `from` (ns) to the cursor.
+    /// Returns one of the [`TRUTHS`](netsplit_scenario::monitoring::TRUTHS) from the time `from` to the cursor.
     /// Rates are per second and latencies are in seconds. A ratio or a latency has a gap where no request ended.
-    pub fn truth(&self, id: &str, from: u64) -> Vec<(u64, f64)> {
+    pub fn truth(&self, id: &str, from: Nanos) -> Vec<(Nanos, f64)> {
         // A board that draws the truth is on the same screen, so its series is used.
         if let Some(series) = self.board_truth(id, from) {
             return series;

@@ -6,7 +6,7 @@
 use netsplit_protocols::parts::narration::{Progress, ReasonKind};
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::fault::{Entry, FaultKind};
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 
 use super::quiet_faults::quiet_fault;
 use super::reasons::RunReason;
@@ -23,10 +23,10 @@ use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
 use crate::run::numbering::whole_core;
 use crate::run::recording::records::{LogEvent, LogRecord};
 
-/// A violation or a decision is news for this long (ns).
-const NEWS_TIME: u64 = 2 * SECOND;
-/// After this long, a decision is no longer shown at all (ns).
-const MAX_DECISION_AGE: u64 = 5 * SECOND;
+/// A violation or a decision is news for this long.
+const NEWS_TIME: Nanos = 2 * SECOND;
+/// After this long, a decision is no longer shown at all.
+const MAX_DECISION_AGE: Nanos = 5 * SECOND;
 /// The search for decisions goes back no further than this many records of the event log, which bounds its time.
 const MAX_RECORDS: usize = 2_000;
 
@@ -52,8 +52,8 @@ pub struct Caption {
     pub kind: CaptionKind,
     /// The id of its message. It stays the same while only the numbers change.
     pub id: &'static str,
-    /// The time of its violation or decision (ns).
-    pub at: Option<u64>,
+    /// The time of its violation or decision.
+    pub at: Option<Nanos>,
     /// Its sentences.
     pub statement: Statement,
 }

@@ -2,15 +2,15 @@
 
 use netsplit_protocols::parts::narration::{NarrationContext, Reason};
 use netsplit_sim::fault::{Entry, Fault, FaultKind};
-use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::time::{Nanos, MILLISECOND};
 use netsplit_sim::view::{Arg, Text};
 
 use super::common::has_lost_messages;
 use super::reasons::RunReason;
 use crate::run::experiment::Experiment;
 
-/// A younger fault may just not have met a message yet (ns).
-const MIN_AGE: u64 = 500 * MILLISECOND;
+/// A younger fault may just not have met a message yet.
+const MIN_AGE: Nanos = 500 * MILLISECOND;
 
 /// Describes the newest fault that still applies. A design has its diagnosis instead.
 pub(crate) fn quiet_fault(experiment: &Experiment) -> Option<RunReason> {
@@ -36,13 +36,13 @@ fn describe(context: &NarrationContext<'_>, fault: &Fault, key_count: u64) -> Op
             return (!has_lost_messages(core, fault)).then(|| say("why-fault-unused-links"));
         }
         FaultKind::Loss(_) => return (!has_lost_messages(core, fault)).then(|| say("why-fault-no-loss")),
-        FaultKind::HotKey(0, _) if key_count == 1 => return Some(say("why-fault-one-key")),
-        FaultKind::HotKey(_, share) => {
+        FaultKind::HotKey { key: 0, .. } if key_count == 1 => return Some(say("why-fault-one-key")),
+        FaultKind::HotKey { fraction: share, .. } => {
             return Some(say("why-fault-hot-key").with("percent", (share * 100.0).round() as u64));
         }
         FaultKind::Bandwidth(limit) => return Some(say("why-fault-bandwidth").with("limit", limit)),
         FaultKind::Duplicate(_) => return Some(say("why-fault-duplicates")),
-        FaultKind::Reorder(..) => return Some(say("why-fault-reordering")),
+        FaultKind::Reorder { .. } => return Some(say("why-fault-reordering")),
         _ => {}
     }
     let node = core.selected(&fault.from).into_iter().find(|node| context.is_running(node.0))?;
@@ -55,7 +55,7 @@ fn describe(context: &NarrationContext<'_>, fault: &Fault, key_count: u64) -> Op
             let id = if context.is_slow(node.0) { "why-fault-slow" } else { "why-fault-little-work" };
             say(id).with("demand", mean(work.demand)).with("delay", mean(work.delay))
         }
-        FaultKind::StallDisk | FaultKind::FillDisk if core.write_counts(node).0 == 0 => {
+        FaultKind::StallDisk | FaultKind::FillDisk if core.write_counts(node).total == 0 => {
             say("why-fault-no-writes")
         }
         FaultKind::StallDisk | FaultKind::FillDisk => say("why-fault-disk"),

@@ -2,13 +2,13 @@
 
 use netsplit_protocols::parts::narration::{Progress, ReasonKind};
 use netsplit_scenario::Mode;
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 
 use super::reasons::RunReason;
 use super::statement::format_digits;
+use crate::run::marks::Period;
 use crate::catalog::params::to_sim_distribution;
 use crate::check::failures;
-use crate::check::period::Period;
 use crate::i18n::text::{translate, translate_count};
 use crate::present::harm::outage::{Outage, Scope};
 use crate::present::harm::{Request, describe_ongoing};
@@ -22,8 +22,8 @@ use crate::run::recording::metrics::Bucket;
 /// In a busy system, a few requests are always unusually slow. They count if there is one for this many successes, or if one
 /// has waited for a second.
 const SUCCESSES_PER_OVERDUE: u64 = 50;
-/// A system whose clients rarely send anything still counts as serving for this long after a success (ns).
-const MAX_IDLE_TIME: u64 = 5 * SECOND;
+/// A system whose clients rarely send anything still counts as serving for this long after a success.
+const MAX_IDLE_TIME: Nanos = 5 * SECOND;
 /// The search for an outage looks at no more requests than this, because it runs for every picture.
 const MAX_SCANNED_REQUESTS: usize = 10_000;
 
@@ -86,9 +86,9 @@ pub(super) fn service_with(experiment: &Experiment, reasons: &[RunReason]) -> Se
     Service { state, label: translate(&format!("service-{label}"), &[]), detail, lost_writes }
 }
 
-/// Returns the length of the period by which the service is judged (ns), and its requests. That is the last second, unless
+/// Returns the length of the period by which the service is judged, and its requests. That is the last second, unless
 /// the clients pause for longer: one client's failure is no outage if the others have not sent anything yet.
-fn recent_requests(experiment: &Experiment) -> (u64, LastSecond) {
+fn recent_requests(experiment: &Experiment) -> (Nanos, LastSecond) {
     let (workload, tally, now) = (&experiment.scenario.workload, experiment.tally(), experiment.now());
     let think_time = to_sim_distribution(&workload.think).mean() as u64;
     if workload.mode != Mode::Closed || !(SECOND..MAX_IDLE_TIME).contains(&think_time) {

@@ -1,9 +1,9 @@
 //! Renders one reason in the active language.
 
 use netsplit_protocols::parts::names;
-use netsplit_protocols::parts::narration::Countdown;
+use netsplit_protocols::parts::narration::{QuorumTally, Countdown};
 use netsplit_sim::declare::{Kind, Param, Value};
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 use netsplit_sim::watch::Violation;
 use serde::{Deserialize, Serialize};
@@ -22,8 +22,8 @@ pub(crate) const PLANTED_BUG: &str = "broken";
 /// A longer list of nodes is only counted.
 const MAX_NAMES: usize = 5;
 const MINUTE: u64 = HOUR / 60;
-/// From this duration on, minutes are exact enough (ns).
-const MIN_MINUTES: u64 = 10 * MINUTE;
+/// From this duration on, minutes are exact enough.
+const MIN_MINUTES: Nanos = 10 * MINUTE;
 
 /// The descriptions of invariant violations that leave out their subject, which is the first node involved.
 const TEXTS_WITHOUT_SUBJECT: [&str; 4] =
@@ -124,7 +124,7 @@ fn describe_value(instance: &Instance, param: &Param) -> Option<String> {
         (Value::Duration(0), _) => format_count(0),
         (Value::Duration(time), _) => format_duration(*time),
         (Value::Choice(id), Kind::Choice(options)) => {
-            labels::param_option(instance.algorithm(), param, *options.iter().find(|it| it.0 == *id)?)
+            labels::param_option(instance.algorithm(), param, options.iter().find(|option| *option == id)?)
         }
         _ => return None,
     })
@@ -281,7 +281,7 @@ fn reason_args(experiment: &Experiment, RunReason { reason, note, .. }: &RunReas
     args.extend(
         reason.countdowns.iter().min_by_key(|it| it.limit - it.elapsed).into_iter().flat_map(countdown_args),
     );
-    if let Some((have, need)) = reason.tally {
+    if let Some(QuorumTally { received: have, needed: need }) = reason.tally {
         args.extend([("have".to_owned(), have.to_string()), ("need".to_owned(), need.to_string())]);
     }
     let param = reason.setting.as_deref().and_then(|id| find_param(experiment, id));

@@ -3,6 +3,7 @@
 
 use netsplit_protocols::parts::names;
 use netsplit_protocols::parts::narration::{NarrationContext, Reason};
+use netsplit_sim::history::OutcomeCounts;
 use netsplit_sim::declare::Value;
 use netsplit_sim::fault::Entry;
 use netsplit_sim::math;
@@ -33,7 +34,7 @@ const MAX_ROUND_TRIPS: u64 = 3;
 pub(super) fn cause(run: &Experiment) -> Option<Reason> {
     let (instance, now) = (run.instance(), run.now());
     let simulation = instance.numbering.simulation_in(run.simulation.as_ref());
-    let (core, (ok, failed)) = (simulation.core(), run.tally().last_second(now));
+    let (core, OutcomeCounts { ok, failed }) = (simulation.core(), run.tally().last_second(now));
     let has_extra_traffic = core.traffic.extra_permille > 0 || core.traffic.hot_permille > 0;
     if failed == 0 && !has_extra_traffic && run.tally().overdue_start_times(now).next().is_none() {
         return None;

@@ -2,15 +2,17 @@
 //!
 //! A message is *held* while a TCP stream cannot get it across a cut link, and *released* when a retransmission succeeds.
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::core::{Core, InFlight, LinkEffect};
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::network::Transport;
 use netsplit_sim::trace::Kind;
 
+use crate::run::marks::Period;
 use crate::catalog::ids::StringId;
 use crate::present::spacetime::intervals::IntervalTracker;
-use crate::present::spacetime::{EventDot, Lane, MessageArrow, SpaceTime};
+use crate::present::spacetime::{ClockSample, HeldPeriod, EventDot, Lane, MessageArrow, SpaceTime};
 use crate::run::experiment::Experiment;
 use crate::run::experiment::pacing::WorkLimit;
 use crate::run::numbering::{Numbering, core_in, locate_event, whole_core};
@@ -21,8 +23,8 @@ use crate::run::trace::{NO_NODE, TraceRecord, cores, total_events};
 /// The number of equal intervals into which the window is divided to sample each node's clock.
 const CLOCK_INTERVALS: u64 = 8;
 
-/// Builds the diagram for the window from `from` to `to` (ns), truncated after `max_events` events.
-pub fn space_time(experiment: &Experiment, from: u64, to: u64, max_events: usize) -> SpaceTime {
+/// Builds the diagram for the window from `from` to `to`, truncated after `max_events` events.
+pub fn space_time(experiment: &Experiment, from: Nanos, to: Nanos, max_events: usize) -> SpaceTime {
     let mut builder = SpaceTimeBuilder::new(experiment, from, to, max_events);
     let unlimited_budget = u64::MAX;
     builder.advance(experiment, unlimited_budget);
@@ -40,15 +42,15 @@ pub struct SpaceTimeBuilder {
     /// The number of events of all instances at which the window is truncated. `None` until the replay reaches the window.
     event_limit: Option<u64>,
     /// The `(true time, clock reading)` samples of each node.
-    clocks: Vec<Vec<(u64, u64)>>,
+    clocks: Vec<Vec<ClockSample>>,
     intervals: IntervalTracker,
     /// The number of clock samples taken per node so far.
     clock_samples: u64,
 }
 
 impl SpaceTimeBuilder {
-    /// Prepares to build the window from `from` to `to` (ns), truncated after `max_events` events.
-    pub fn new(experiment: &Experiment, from: u64, to: u64, max_events: usize) -> Self {
+    /// Prepares to build the window from `from` to `to`, truncated after `max_events` events.
+    pub fn new(experiment: &Experiment, from: Nanos, to: Nanos, max_events: usize) -> Self {
         let to = to.min(experiment.frontier()).max(from);
         let clocks = vec![Vec::new(); experiment.node_names.len()];
         let replay = Replay::before_time(experiment, from.max(1));
@@ -111,7 +113,7 @@ impl SpaceTimeBuilder {
             }
             for (clock, node) in self.clocks.iter_mut().zip(0..) {
                 let core = core_in(experiment, &*self.replay.simulation, node);
-                clock.push((core.now, core.clock(NodeId(node))));
+                clock.push(ClockSample { time: core.now, reading: core.clock(NodeId(node)) });
             }
             self.clock_samples += 1;
         }
@@ -226,17 +228,17 @@ fn in_flight_arrows(numbering: &Numbering, core: &Core, window_end: u64) -> Vec<
             sent: message.sent,
             at: if still_held { window_end.max(message.sent) } else { head.arrives },
             kind: numbering.kind(message.kind),
-            held: head.is_blocked.then(|| (held_since, (!still_held).then_some(head.departed))),
+            held: head.is_blocked.then(|| HeldPeriod { start: held_since, end: (!still_held).then_some(head.departed) }),
             ..MessageArrow::default()
         }
     };
     in_flight.iter().map(to_arrow).collect()
 }
 
-/// A fault that cuts links from `start` to `end` (ns). `end` is `u64::MAX` if it never heals.
+/// A fault that cuts links from `start` to `end`. `end` is `u64::MAX` if it never heals.
 struct LinkCut {
-    start: u64,
-    end: u64,
+    start: Nanos,
+    end: Nanos,
     effect: LinkEffect,
 }
 
@@ -264,7 +266,7 @@ fn held_period(
     core: &Core,
     cuts: &[LinkCut],
     arrow: &MessageArrow,
-) -> Option<(u64, Option<u64>)> {
+) -> Option<HeldPeriod> {
     if arrow.at - arrow.sent < core.network.retransmit_timeout {
         return None;
     }
@@ -277,7 +279,7 @@ fn held_period(
     // The message reaches the cut halfway along the link.
     let since = arrow.sent.saturating_add(latency / 2);
     if arrow.lost {
-        return Some((since, None));
+        return Some(HeldPeriod { start: since, end: None });
     }
     let in_the_way = |cut: &&LinkCut| {
         cut.start < arrow.at
@@ -287,14 +289,14 @@ fn held_period(
     let first_cut = cuts.iter().filter(in_the_way).map(|cut| cut.start).min()?;
     let healed = cuts.iter().filter(in_the_way).map(|cut| cut.end).filter(|end| *end <= arrow.at).max();
     let released = arrow.at.saturating_sub(latency).max(healed.unwrap_or(0));
-    Some((since.max(first_cut), Some(released)))
+    Some(HeldPeriod { start: since.max(first_cut), end: Some(released) })
 }
 
 /// Builds a node's lane with its downtime and pauses, clipped to `window`.
 fn lane(experiment: &Experiment, node: u32, window: (u64, u64)) -> Lane {
     let clip = |spans: Vec<(u64, u64)>| {
-        let clipped = spans.into_iter().map(|(from, to)| (from.max(window.0), to.min(window.1)));
-        clipped.filter(|(from, to)| from < to).collect()
+        let clipped = spans.into_iter().map(|(from, to)| Period { from: from.max(window.0), to: to.min(window.1) });
+        clipped.filter(|Period { from, to }| from < to).collect()
     };
     // A node is down from each crash until its next start.
     let mut down = Vec::new();

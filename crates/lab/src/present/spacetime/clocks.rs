@@ -2,6 +2,7 @@
 
 use netsplit_sim::small::Map;
 use serde::Serialize;
+use serde_tuple::Serialize_tuple;
 
 use crate::run::numbering::EVENTS_PER_INSTANCE;
 
@@ -11,8 +12,26 @@ pub struct LogicalTime {
     /// The Lamport clock (Lamport 1978): one more than the maximum of the node's previous event and the
     /// event's cause.
     pub lamport: u64,
-    /// The vector clock (Fidge and Mattern 1988), as `(node, event count)` pairs sorted by node.
-    pub vector: Vec<(u32, u64)>,
+    /// The vector clock (Fidge and Mattern 1988), sorted by node.
+    pub vector: Vec<VectorEntry>,
+}
+
+impl LogicalTime {
+    /// The vector clock's entry for a node, which is added if it is missing.
+    fn events_of(&mut self, node: u32) -> &mut u64 {
+        let index = self.vector.partition_point(|entry| entry.node < node);
+        if self.vector.get(index).is_none_or(|entry| entry.node != node) {
+            self.vector.insert(index, VectorEntry { node, events: 0 });
+        }
+        &mut self.vector[index].events
+    }
+}
+
+/// The number of one node's events that a vector clock includes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize_tuple)]
+pub struct VectorEntry {
+    pub node: u32,
+    pub events: u64,
 }
 
 /// Assigns logical clocks to the events of a trace, which must be fed in order.
@@ -33,22 +52,14 @@ impl LogicalClocks {
             self.events.get(&(cause / EVENTS_PER_INSTANCE)).and_then(|events| events.get(&cause))
         {
             clock.lamport = clock.lamport.max(cause.lamport);
-            let mut merged: Map<u32, u64> = clock.vector.iter().copied().collect();
-            for (other, count) in &cause.vector {
-                let entry = merged.get_or_insert_with(*other, || 0);
-                *entry = (*entry).max(*count);
-            }
-            clock.vector = merged.into_iter().collect();
-        }
-        clock.lamport += 1;
-        match clock.vector.iter_mut().find(|(other, _)| *other == node) {
-            Some((_, count)) => *count += 1,
-            None => {
-                let index = clock.vector.partition_point(|(other, _)| *other < node);
-                clock.vector.insert(index, (node, 1));
-            }
-        }
-        self.nodes.insert(node, clock.clone());
+for seen in &cause.vector {
+let events = clock.events_of(seen.node);
+*events = seen.events.max(*events);
+}
+}
+clock.lamport += 1;
+*clock.events_of(node) += 1;
+self.nodes.insert(node, clock.clone());
         self.events.get_or_insert_with(event / EVENTS_PER_INSTANCE, Map::new).insert(event, clock.clone());
         clock
     }

@@ -4,6 +4,7 @@
 //! Labels are placed greedily in order of importance, and a label that does not fit is dropped.
 //! Positions and lengths are in pixels.
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
 
 use crate::catalog::ids::IntervalStyle;
@@ -30,8 +31,8 @@ const STYLES_BY_PRIORITY: [&str; 3] = ["wait", "lock", "lease"];
 
 /// The geometry of the diagram being drawn.
 pub struct Viewport<'a> {
-    /// Maps a time (ns) to an x coordinate.
-    pub x: &'a dyn Fn(u64) -> f64,
+    /// Maps a time to an x coordinate.
+    pub x: &'a dyn Fn(Nanos) -> f64,
     /// Maps a node to the y coordinate of its line.
     pub y: &'a dyn Fn(u32) -> f64,
     pub lane_height: f64,
@@ -50,8 +51,7 @@ pub struct IntervalBar {
     pub(crate) style: &'static str,
     /// The hue class, which selects the bar's color.
     pub(crate) hue: u32,
-    /// The `(left, right)` x coordinates.
-    pub x: (f64, f64),
+    pub x: Extent,
     /// Whether the interval's `(start, end)` are visible rather than clipped.
     pub(crate) ends: (bool, bool),
     /// The y coordinate of the top edge.
@@ -71,8 +71,8 @@ impl IntervalBar {
 /// An error bar below a node's line that shows the uncertainty of its clock.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct UncertaintyBar {
-    /// The x coordinates of the `(earliest, latest)` possible time.
-    pub x: (f64, f64),
+    /// Where the earliest and the latest possible time are.
+    pub x: Extent,
     /// The bar's y coordinate.
     pub y: f64,
     /// The x coordinate of the true time.
@@ -81,6 +81,13 @@ pub(crate) struct UncertaintyBar {
     pub timestamp_x: f64,
     /// The y coordinate of the node's line.
     pub line_y: f64,
+}
+
+/// A range of x coordinates.
+#[derive(Clone, Copy, Debug, PartialEq, Default)]
+pub(crate) struct Extent {
+    pub left: f64,
+    pub right: f64,
 }
 
 /// A positioned, left-aligned text.
@@ -209,7 +216,7 @@ pub fn lay_out(lanes: &[Lane], viewport: &Viewport<'_>) -> IntervalLayout {
                 // Labels must not cover a wait, or a lock whose middle is far from the node's line.
                 let is_distant_lock = style == "lock" && (bar.top + 2.0 - y).abs() > 8.0;
                 if style == "wait" || is_distant_lock {
-                    let (left, right) = bar.x;
+                    let Extent { left, right } = bar.x;
                     occupied.areas.push(Area { left, top: bar.top, right, bottom: bar.top + bar.height });
                 }
                 pending.push(PendingBar { priority, line_y: y, bar, interval });
@@ -218,7 +225,7 @@ pub fn lay_out(lanes: &[Lane], viewport: &Viewport<'_>) -> IntervalLayout {
     }
     // Sort by priority, then by descending width.
     small::sort_by_key(&mut pending, |PendingBar { priority, bar, .. }| {
-        let width = (bar.x.1 - bar.x.0) as u32;
+        let width = (bar.x.right - bar.x.left) as u32;
         small::sort_key([*priority, u32::MAX - width])
     });
     // Waits have priority 0, so they are now at the front.
@@ -281,14 +288,14 @@ fn place_bars<'a>(
     };
     let bar = |(interval, row): (&&'a Interval, Option<usize>)| {
         let (from, to) = ((viewport.x)(interval.from), (viewport.x)(interval.to));
-        let x = (from.max(viewport.left), to.min(viewport.right));
+        let x = Extent { left: from.max(viewport.left), right: to.min(viewport.right) };
         let (top, height) = place(row?);
         let is_start_visible = !interval.before && from >= viewport.left;
         let is_end_visible = !interval.after && to <= viewport.right;
         let ends = (is_start_visible, is_end_visible);
-        let expiry_x = interval.expired_at.map(|at| (viewport.x)(at).max(x.0)).filter(|at| *at < x.1);
+        let expiry_x = interval.expired_at.map(|at| (viewport.x)(at).max(x.left)).filter(|at| *at < x.right);
         let bar = IntervalBar { style: interval.style, hue: interval.hue, x, ends, top, height, expiry_x };
-        (x.1 - x.0 >= 1.0).then_some((bar, *interval))
+        (x.right - x.left >= 1.0).then_some((bar, *interval))
     };
     intervals.iter().zip(rows).filter_map(bar).collect()
 }
@@ -316,7 +323,7 @@ fn bar_labels(
     y: f64,
     occupied: &mut OccupiedAreas<'_>,
 ) -> Vec<Label> {
-    let (from, to) = bar.x;
+    let Extent { left: from, right: to } = bar.x;
     // A wait's duration is known only if it starts and ends within the window.
     let is_complete_wait = bar.style == "wait" && !interval.before && !interval.after;
     let text = if is_complete_wait {
@@ -364,7 +371,7 @@ fn place_uncertainty(
         (true, true) => translate("lasting-past", &[]),
         (true, false) => translate("lasting-not-past", &[]),
     };
-    let visible = (x.0.max(viewport.left), x.1.min(viewport.right));
+    let visible = Extent { left: x.0.max(viewport.left), right: x.1.min(viewport.right) };
     let width = (viewport.text_width)(&text);
     let rows =
         (0..4).map(|row| y + wait_half_height(viewport.lane_height) + 12.0 + LINE_HEIGHT * f64::from(row));
@@ -379,14 +386,14 @@ fn place_uncertainty(
     let area = |row: f64, left: f64, right: f64| Area { left, top: row - 6.0, right, bottom: row + 6.0 };
     for row in &rows {
         // Try the label to the right of the bar, then to the left.
-        for left in [visible.1 + 7.0, visible.0 - 7.0 - width] {
-            if occupied.reserve(area(*row, left.min(visible.0), (left + width).max(visible.1))) {
+        for left in [visible.right + 7.0, visible.left - 7.0 - width] {
+            if occupied.reserve(area(*row, left.min(visible.left), (left + width).max(visible.right))) {
                 let label = Label { x: left, y: row + BASELINE_OFFSET, width, text, inside: false };
                 return Some((bar_at(*row), Some(label)));
             }
         }
     }
     rows.into_iter()
-        .find(|row| occupied.reserve(area(*row, visible.0, visible.1)))
+        .find(|row| occupied.reserve(area(*row, visible.left, visible.right)))
         .map(|row| (bar_at(row), None))
 }

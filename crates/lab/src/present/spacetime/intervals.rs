@@ -7,6 +7,7 @@
 //!
 //! *True time* is the simulation's time, from which a node's clock can differ.
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, IntervalStyle, Item, Text, TimelineInterval};
 use netsplit_sim::{NodeId, Simulation};
 use serde::Serialize;
@@ -27,18 +28,18 @@ pub struct Interval {
     pub label: String,
     /// The hue class, which selects the bar's color.
     pub hue: u32,
-    /// The start time (ns), clipped to the window.
-    pub from: u64,
-    /// The end time (ns), clipped to the window.
-    pub to: u64,
+    /// The start time, clipped to the window.
+    pub from: Nanos,
+    /// The end time, clipped to the window.
+    pub to: Nanos,
     /// Whether the interval started before the window.
     pub before: bool,
     /// Whether the interval continues after the window.
     pub after: bool,
-    /// The time at which the interval expired on the node's own clock, if the node kept it beyond that (ns).
+    /// The time at which the interval expired on the node's own clock, if the node kept it beyond that.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[serde(rename = "over")]
-    pub expired_at: Option<u64>,
+    pub expired_at: Option<Nanos>,
 }
 
 impl Interval {
@@ -51,15 +52,15 @@ impl Interval {
 /// The uncertainty interval of a node's clock at the start or end of a wait.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct ClockReading {
-    /// The true time of the reading (ns).
-    pub at: u64,
-    /// The earliest possible time according to the clock (ns).
-    pub earliest: u64,
-    /// The latest possible time according to the clock (ns).
-    pub latest: u64,
-    /// The timestamp that the node is waiting for (ns).
+    /// The true time of the reading.
+    pub at: Nanos,
+    /// The earliest possible time according to the clock.
+    pub earliest: Nanos,
+    /// The latest possible time according to the clock.
+    pub latest: Nanos,
+    /// The timestamp that the node is waiting for.
     #[serde(rename = "date")]
-    pub timestamp: u64,
+    pub timestamp: Nanos,
     /// True at the end of the wait, and false at its start.
     #[serde(rename = "ends")]
     pub is_end: bool,
@@ -76,9 +77,9 @@ impl ClockReading {
 struct OpenInterval {
     item: TimelineInterval,
     interval: Interval,
-    /// The true time at which it expires on the node's clock (ns). `u64::MAX` if it has expired or has no
+    /// The true time at which it expires on the node's clock. `u64::MAX` if it has expired or has no
     /// deadline.
-    expires_at: u64,
+    expires_at: Nanos,
 }
 
 /// The intervals and clock readings of one node so far.
@@ -103,8 +104,8 @@ impl IntervalTracker {
         self.0.is_empty()
     }
 
-    /// Returns the time of the next expiry (ns), or `u64::MAX` if there is none.
-    pub(crate) fn next_expiry(&self) -> u64 {
+    /// Returns the time of the next expiry, or `u64::MAX` if there is none.
+    pub(crate) fn next_expiry(&self) -> Nanos {
         self.0.iter().flat_map(|track| &track.open).map(|open| open.expires_at).min().unwrap_or(u64::MAX)
     }
 
@@ -196,9 +197,9 @@ impl IntervalTracker {
     }
 }
 
-/// Returns the true time at which `item` expires on the node's clock (ns), assuming that the clock does not
+/// Returns the true time at which `item` expires on the node's clock, assuming that the clock does not
 /// drift. Returns `u64::MAX` for a wait, and for an interval that has expired or has no deadline.
-fn expiry_time(item: &TimelineInterval, now: u64, clock: u64) -> u64 {
+fn expiry_time(item: &TimelineInterval, now: Nanos, clock: u64) -> Nanos {
     let until = item.until.filter(|until| item.style != IntervalStyle::Wait && *until > clock);
     until.map_or(u64::MAX, |until| now.saturating_add(until - clock))
 }
@@ -217,8 +218,8 @@ fn observe_intervals(simulation: &dyn Simulation, id: NodeId) -> (Vec<TimelineIn
     let (mut items, mut clock_bounds) = (Vec::new(), None);
     for item in view.items {
         match item {
-            Item::Clock(_, earliest, latest) => clock_bounds = Some((earliest, latest)),
-            Item::Interval(label, _, to) => {
+            Item::Clock { earliest, latest, .. } => clock_bounds = Some((earliest, latest)),
+            Item::Interval { label, end: to, .. } => {
                 let text = Text::new(label);
                 items.push(TimelineInterval {
                     style: IntervalStyle::Lease,

@@ -8,23 +8,30 @@ pub mod drawing;
 pub mod interval_layout;
 pub mod intervals;
 
+use std::ops::RangeInclusive;
+
+use netsplit_sim::time::Nanos;
+use netsplit_stage::{point, Point};
+
+use crate::run::marks::Period;
 use crate::run::numbering::EVENTS_PER_INSTANCE;
 use serde::Serialize;
+use serde_tuple::Serialize_tuple;
 
 use clocks::LogicalClocks;
 use intervals::{ClockReading, Interval};
 
 pub use builder::{SpaceTimeBuilder, space_time};
-pub use clocks::LogicalTime;
+pub use clocks::{VectorEntry, LogicalTime};
 
 /// The space-time diagram of a time window.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SpaceTime {
-    /// The start of the window (ns).
-    pub from: u64,
-    /// The end of the window (ns). It is earlier than requested if the event limit was reached, or if the
+    /// The start of the window.
+    pub from: Nanos,
+    /// The end of the window. It is earlier than requested if the event limit was reached, or if the
     /// run has not been simulated that far.
-    pub to: u64,
+    pub to: Nanos,
     /// One lane per node, including clients, sorted by node index, except that a twin follows its original.
     /// Nodes that have never started are omitted.
     pub lanes: Vec<Lane>,
@@ -44,15 +51,15 @@ pub struct Lane {
     pub node: u32,
     /// The node's name.
     pub name: String,
-    /// The time at which the node first started (ns).
+    /// The time at which the node first started.
     #[serde(rename = "born")]
-    pub started: Option<u64>,
-    /// The `(start, end)` of each period in which the node was down (ns).
-    pub down: Vec<(u64, u64)>,
-    /// The `(start, end)` of each period in which the node was paused (ns).
-    pub paused: Vec<(u64, u64)>,
-    /// Samples of the node's wall clock, as `(true time, clock reading)` in ns.
-    pub clock: Vec<(u64, u64)>,
+    pub started: Option<Nanos>,
+    /// The periods in which the node was down.
+    pub down: Vec<Period>,
+    /// The periods in which the node was paused.
+    pub paused: Vec<Period>,
+    /// Samples of the node's wall clock.
+    pub clock: Vec<ClockSample>,
     /// The node's leases, locks and waits. Empty in large clusters, where they are not tracked.
     #[serde(rename = "spans")]
     pub intervals: Vec<Interval>,
@@ -60,18 +67,25 @@ pub struct Lane {
     pub readings: Vec<ClockReading>,
 }
 
+/// What a node's wall clock read at a true time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize_tuple)]
+pub struct ClockSample {
+    pub time: Nanos,
+    pub reading: Nanos,
+}
+
 /// An event in the diagram.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct EventDot {
     /// The event number.
     pub event: u64,
-    /// The time of the event (ns).
-    pub time: u64,
-    /// The node's index, or `u32::MAX` for a fault and for an action that names no node.
+    /// The time of the event.
+    pub time: Nanos,
+    /// The node's index, or [`NO_NODE`](crate::NO_NODE) for a fault and for an action that names no node.
     pub node: u32,
     /// The id of an [`EventKind`](netsplit_sim::trace::Kind), such as "arrive" or "timer".
     pub kind: &'static str,
-    /// The number of the event that caused this one, or 0 if there is none.
+    /// The number of the event that caused this one, or [`NO_EVENT`](crate::NO_EVENT).
     pub cause: u64,
 }
 
@@ -82,45 +96,61 @@ pub struct MessageArrow {
     pub from: u32,
     /// The receiver's index.
     pub to: u32,
-    /// The send time (ns).
-    pub sent: u64,
-    /// The time at which the message arrived, was lost or is due (ns).
-    pub at: u64,
+    /// The send time.
+    pub sent: Nanos,
+    /// The time at which the message arrived, was lost or is due.
+    pub at: Nanos,
     /// The legend index of the message kind.
     pub kind: u8,
-    /// The event that sent the message, or 0 if it is still in flight.
+    /// The event that sent the message, or [`NO_EVENT`](crate::NO_EVENT) if it is still in flight.
     pub cause: u64,
-    /// The event in which the message arrived, or 0 if it was lost or is still in flight.
+    /// The event in which the message arrived, or [`NO_EVENT`](crate::NO_EVENT) if it was lost or is still in flight.
     pub event: u64,
     /// Whether the message was lost.
     pub lost: bool,
-    /// The `(start, end)` of the period in which a TCP stream held the message at a cut link (ns). The end
-    /// is `None` if the message was never released.
+    /// The period in which a TCP stream held the message at a cut link.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub held: Option<(u64, Option<u64>)>,
+    pub held: Option<HeldPeriod>,
 }
 
 impl MessageArrow {
-    /// Returns the points of the arrow's polyline, and false if it ends while the message is still held.
+    /// Returns the arrow's polyline.
     ///
     /// `x` maps a time to a horizontal position, and `y` maps a node to a vertical one. A held message runs
     /// horizontally between two lanes while it waits.
-    pub fn path(&self, x: impl Fn(u64) -> f64, y: impl Fn(u32) -> f64) -> (Vec<(f64, f64)>, bool) {
-        let (from, to) = ((x(self.sent), y(self.from)), (x(self.at), y(self.to)));
-        let Some((since, until)) = self.held else { return (vec![from, to], true) };
+    pub fn path(&self, x: impl Fn(u64) -> f64, y: impl Fn(u32) -> f64) -> ArrowPath {
+        let from = point(x(self.sent), y(self.from));
+let to = point(x(self.at), y(self.to));
+        let Some(held) = self.held else { return ArrowPath { points: vec![from, to], arrives: true } };
         // The message waits halfway between the sender's lane and the next lane toward the receiver.
         let mut nodes = self.from.min(self.to)..=self.from.max(self.to);
-        let on_other_lane = |node: &u32| (y(*node) - from.1).abs() > f64::EPSILON;
+        let on_other_lane = |node: &u32| (y(*node) - from.y).abs() > f64::EPSILON;
         let next_node =
             if self.from < self.to { nodes.find(on_other_lane) } else { nodes.rev().find(on_other_lane) };
-        let middle = (from.1 + next_node.map_or(to.1, &y)) / 2.0;
-        let end = until.map_or(to.0, &x);
-        let mut points = vec![from, (x(since).max(from.0), middle), (end.max(from.0), middle)];
-        if until.is_some() {
+        let middle = (from.y + next_node.map_or(to.y, &y)) / 2.0;
+        let end = held.end.map_or(to.x, &x);
+        let mut points = vec![from, point(x(held.start).max(from.x), middle), point(end.max(from.x), middle)];
+        if held.end.is_some() {
             points.push(to);
         }
-        (points, until.is_some())
+        ArrowPath { points, arrives: held.end.is_some() }
     }
+}
+
+/// The polyline of a message's arrow.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ArrowPath {
+    pub points: Vec<Point>,
+    /// Whether it reaches the receiver, instead of ending where the message is held or lost.
+    pub arrives: bool,
+}
+
+/// The time that a message waited at a cut link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize_tuple)]
+pub struct HeldPeriod {
+    pub start: Nanos,
+    /// `None` if the message was not released.
+    pub end: Option<Nanos>,
 }
 
 /// Returns the index of a node's lane in `lanes`, which must be in the order of [`SpaceTime::lanes`].
@@ -133,10 +163,10 @@ pub fn lane_index(lanes: &[Lane], node: u32) -> usize {
 
 impl SpaceTime {
     /// Returns the first and the last of the main instance's events, by which a range of the trace is chosen.
-    pub fn main_events(&self) -> Option<(u64, u64)> {
+    pub fn main_events(&self) -> Option<RangeInclusive<u64>> {
         let mut events = self.events.iter().map(|dot| dot.event).filter(|event| *event < EVENTS_PER_INSTANCE);
         let first = events.next()?;
-        Some((first, events.next_back().unwrap_or(first)))
+        Some(first..=events.next_back().unwrap_or(first))
     }
 
     /// Estimates the width that the longest name of a lane needs in bold 12-pixel type, with its padding (px).

@@ -7,7 +7,7 @@ use netsplit_stage::{Actor, Status};
 use super::translate;
 use crate::catalog::ids::FaultType;
 use crate::i18n::{labels, text};
-use crate::present::frame::{Frame, NodeFrame, NodeStatus};
+use crate::present::frame::{BadgeFrame, Frame, NodeFrame, NodeStatus};
 
 pub(super) fn actors(frame: &Frame, scene: &Scene) -> Vec<Actor> {
     let mut labels: Vec<Option<&NodeLabel>> = vec![None; frame.nodes.len()];
@@ -67,7 +67,7 @@ fn actor(node: &NodeFrame, label: Option<&NodeLabel>) -> Actor {
 
 /// Names the first fault on a running node, such as "Slow ×8".
 fn impairment(node: &NodeFrame) -> Option<String> {
-    let (kind, amount) = node.badges.iter().find(|(kind, _)| FaultType::from_id(kind).is_some())?;
+    let BadgeFrame { kind, amount } = node.badges.iter().find(|BadgeFrame { kind, .. }| FaultType::from_id(kind).is_some())?;
     let name = text::lookup(&format!("scene-fault-{}", kind.replace('_', "-")))
         .unwrap_or_else(|| labels::fault(kind));
     Some(format!("{name} {amount}").trim_end().to_owned())

@@ -1,5 +1,6 @@
 //! Completes the picture of a run of the user's code.
 
+use netsplit_sim::network::DirectedLink;
 use netsplit_sim::scene::{Annotation, Tone};
 use netsplit_stage::{Link, LinkState, Snapshot};
 
@@ -36,9 +37,9 @@ fn links_in_use(experiment: &Experiment, frame: &Frame, snapshot: &Snapshot) -> 
     let topology = snapshot.scene.topology.iter();
     let sparse =
         topology.filter(|topology| topology.edges.len() <= topology.servers.len() * SPARSE_EDGES_PER_SERVER);
-    for &(a, b) in sparse.flat_map(|topology| &topology.edges) {
+    for &[a, b] in sparse.flat_map(|topology| &topology.edges) {
         if !in_use.iter().any(|link| link.joins(a, b)) {
-            in_use.push(Link { ends: (a, b), state: LinkState::Busy });
+            in_use.push(Link { ends: DirectedLink { from: a, to: b }, state: LinkState::Busy });
         }
     }
     for link in &mut in_use {

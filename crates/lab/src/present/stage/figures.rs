@@ -3,6 +3,7 @@
 //! Nodes cannot supply them: a node forgets its counts when it crashes, does not know whether its response arrived, and
 //! knows nothing of the warm-up.
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::scene::{Counter, Note, RunTotal, Scene, Tone};
 use netsplit_sim::text;
 
@@ -12,15 +13,15 @@ use crate::run::monitors::lost_writes::{
     ACKED_WRITES_SURVIVE, DROPPED_WRITES_SERIES, count_if_cheap, reported_writes, series_values,
 };
 
-/// How long a client is marked after its writes were lost (ns).
-const MARK_DURATION: u64 = 12_000_000_000;
+/// How long a client is marked after its writes were lost.
+const MARK_DURATION: Nanos = 12_000_000_000;
 
 /// Sets the counters of answered and failed requests and of lost writes, and marks the clients that have errors or lost writes.
 pub(super) fn complete(experiment: &Experiment, scene: &mut Scene) {
     let charts_lost_writes = experiment.recorder.lost_writes().is_some();
     for counter in &mut scene.counters {
         match counter.total {
-            Some(RunTotal::Answered) => *counter = Counter::answered(experiment.operation_counts().0),
+            Some(RunTotal::Answered) => *counter = Counter::answered(experiment.operation_counts().ok),
             Some(RunTotal::AnsweredPerSecond) => {
                 let second = experiment.last_second();
                 let tone = if second.unsuccessful() > second.ok { Tone::Bad } else { Tone::Normal };
@@ -29,7 +30,7 @@ pub(super) fn complete(experiment: &Experiment, scene: &mut Scene) {
             Some(RunTotal::Failed) => {
                 // A system may show its failures as mere warnings.
                 let tone = if counter.tone == Tone::Warning { Tone::Warning } else { Tone::Bad };
-                *counter = Counter::failed(experiment.operation_counts().1, tone);
+                *counter = Counter::failed(experiment.operation_counts().failed, tone);
             }
             Some(RunTotal::LostWrites) if !charts_lost_writes => {
                 if let Some((_, count)) =

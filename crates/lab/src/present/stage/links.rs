@@ -1,5 +1,6 @@
 //! Chooses the links that the map draws: those with a fault, and those that have recently carried a message.
 
+use netsplit_sim::network::DirectedLink;
 use netsplit_sim::small::Map;
 use netsplit_sim::trace::{Kind, Ring};
 use netsplit_stage::{Link, LinkState, Snapshot, Status};
@@ -21,10 +22,10 @@ pub(super) fn faulty_link(link: &LinkFrame, all: &[LinkFrame]) -> Link {
     let is_cut = |from: u32, to: u32| all.iter().any(|it| (it.from, it.to) == (from, to) && it.is_cut());
     let (low, high) = (link.from.min(link.to), link.from.max(link.to));
     match (is_cut(low, high), is_cut(high, low)) {
-        (true, true) => Link { ends: (low, high), state: LinkState::Cut },
-        (true, false) => Link { ends: (low, high), state: LinkState::OneWayCut },
-        (false, true) => Link { ends: (high, low), state: LinkState::OneWayCut },
-        (false, false) => Link { ends: (low, high), state: LinkState::Degraded(labels::fault(&link.state)) },
+        (true, true) => Link { ends: DirectedLink { from: low, to: high }, state: LinkState::Cut },
+        (true, false) => Link { ends: DirectedLink { from: low, to: high }, state: LinkState::OneWayCut },
+        (false, true) => Link { ends: DirectedLink { from: high, to: low }, state: LinkState::OneWayCut },
+        (false, false) => Link { ends: DirectedLink { from: low, to: high }, state: LinkState::Degraded(labels::fault(&link.state)) },
     }
 }
 
@@ -36,8 +37,8 @@ pub(super) fn links(
     hidden: &[u8],
     snapshot: &Snapshot,
 ) -> Vec<Link> {
-    let mut links: Map<(u32, u32), Link> = Map::new();
-    let key = |a: u32, b: u32| (a.min(b), a.max(b));
+    let mut links: Map<DirectedLink, Link> = Map::new();
+    let key = |a: u32, b: u32| DirectedLink { from: a.min(b), to: a.max(b) };
     for link in faulty_links {
         if links.len() < MAX_FAULTY_LINKS {
             links.get_or_insert_with(key(link.from, link.to), || faulty_link(link, faulty_links));

@@ -16,9 +16,10 @@ mod waits;
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::record::Hues;
 use netsplit_scenario::Zone;
+use netsplit_sim::network::DirectedLink;
 use netsplit_sim::declare::MessageKind;
 use netsplit_sim::node::Action;
-use netsplit_sim::scene::{Board, BoardKind, DECIMAL_MARK, GROUP_MARK, Group, Scene, SceneContext, Table};
+use netsplit_sim::scene::{ClientServer, Board, BoardKind, DECIMAL_MARK, GROUP_MARK, Group, Scene, SceneContext, Table};
 use netsplit_sim::trace::Ring;
 use netsplit_stage::{InFlight, LinkState, Partition, Snapshot};
 
@@ -98,8 +99,8 @@ pub fn stage_snapshot_with_selection(
 /// Returns the names of the clients that use only this server, although the system has others.
 pub fn clients_pinned_to(experiment: &Experiment, server: &str) -> Vec<String> {
     let scene = experiment.simulation.scene(&SceneContext::new(experiment.simulation.core()));
-    let pinned = scene.pinned_clients.iter().filter(|(_, node)| experiment.node_name(*node) == server);
-    pinned.map(|(client, _)| experiment.node_name(*client)).collect()
+    let pinned = scene.pinned_clients.iter().filter(|ClientServer { server: node, .. }| experiment.node_name(*node) == server);
+    pinned.map(|ClientServer { client, .. }| experiment.node_name(*client)).collect()
 }
 
 /// Returns the actions that are still to come in a story, or in a script that drives the system.
@@ -160,9 +161,10 @@ pub(crate) fn messages_in_flight(frame: &Frame, legend: &[LegendEntry]) -> Vec<I
         let elapsed = frame.time.saturating_sub(message.departed) as f64;
         let progress =
             (elapsed / message.due.saturating_sub(message.departed).max(1) as f64).clamp(0.05, 0.95);
-        let kind = MessageKind { label: "", role: entry.role(), shape: entry.shape() };
-        let (ends, sent, name) = ((message.from, message.to), message.sent, entry.label.clone());
-        Some(InFlight { ends, sent, progress, kind, name, value: String::new(), is_lost: false })
+        let kind = MessageKind::new("", entry.role(), entry.shape());
+        let ends = DirectedLink::new(message.from, message.to);
+let name = entry.label.clone();
+        Some(InFlight { ends, sent: message.sent, progress, kind, name, value: String::new(), is_lost: false })
     });
     in_flight.take(MAX_STILL_MESSAGES).collect()
 }

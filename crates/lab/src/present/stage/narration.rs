@@ -22,7 +22,7 @@ pub fn background_kinds(experiment: &Experiment, caption: &str) -> Vec<u8> {
     let kinds = experiment.instance().algorithm().messages;
     // If the servers send nothing else, or if the user has written them, every message matters.
     let has_other_traffic =
-        kinds.iter().any(|kind| kind.role != Role::Client && !labels::is_periodic(kind) && !is_ack(kind));
+        kinds.iter().any(|kind| kind.role != Role::Client && !kind.is_heartbeat && !is_ack(kind));
     if !has_other_traffic
         || experiment.capabilities.has_verbatim_messages
         || is_mentioned("scene-words-periodic")
@@ -30,7 +30,7 @@ pub fn background_kinds(experiment: &Experiment, caption: &str) -> Vec<u8> {
         return Vec::new();
     }
     let hides_acks = !is_mentioned("scene-words-ack");
-    let is_hidden = |kind: &MessageKind| labels::is_periodic(kind) || (hides_acks && is_ack(kind));
+    let is_hidden = |kind: &MessageKind| kind.is_heartbeat || (hides_acks && is_ack(kind));
     (0..=u8::MAX).zip(kinds).filter(|(_, kind)| is_hidden(kind)).map(|(index, _)| index).collect()
 }
 

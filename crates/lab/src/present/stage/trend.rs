@@ -1,7 +1,7 @@
 //! Fills the small chart of a board from the run's recording.
 
-use netsplit_sim::scene::Trend;
-use netsplit_sim::time::SECOND;
+use netsplit_sim::scene::{TrendSample, TrendFault, Trend};
+use netsplit_sim::time::{TimeRange, SECOND};
 
 use crate::run::experiment::Experiment;
 
@@ -15,17 +15,17 @@ pub(super) fn complete(experiment: &Experiment, trend: &mut Trend) {
     let Some(series) = algorithm.series.iter().position(|series| series.id == trend.series) else { return };
     let end = (experiment.now() + 1).next_multiple_of(STEP).max(PERIOD);
     let (start, interval) = (end - PERIOD, recorder.sample_interval);
-    trend.period = (start, end);
+    trend.period = TimeRange { start, end };
 
     // Each sample is taken at the end of its interval.
     let numbers = start.div_ceil(interval).max(1)..=experiment.now() / interval;
     let sample = |number: u64| {
         let value = recorder.samples.get(number as usize - 1)?.values.get(series).copied().flatten()?;
-        Some((number * interval, value))
+        Some(TrendSample { time: number * interval, value })
     };
     trend.samples = numbers.filter_map(sample).collect();
-    let latest = trend.samples.last().map_or(start, |(time, _)| *time);
+    let latest = trend.samples.last().map_or(start, |TrendSample { time, .. }| *time);
     let faults = experiment.faults();
     let visible = faults.iter().filter(|fault| !fault.no_effect && fault.from < latest && fault.to > start);
-    trend.faults = visible.map(|fault| (fault.from, fault.to.min(latest), fault.name())).collect();
+    trend.faults = visible.map(|fault| TrendFault { start: fault.from, end: fault.to.min(latest), name: fault.name() }).collect();
 }

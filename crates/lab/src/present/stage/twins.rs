@@ -1,17 +1,18 @@
 //! Shows the two copies of each Byzantine server side by side, inside one outline.
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_sim::core::Core;
+use netsplit_sim::network::DirectedLink;
+use netsplit_sim::core::{TwinPair, Core};
 use netsplit_sim::scene::{Group, Outline, Scene, Tone};
 use netsplit_sim::text;
 use netsplit_stage::Snapshot;
 
 /// Adds the pairs to the map. A story can spotlight their outlines as `byzantine`.
 pub(super) fn complete(core: &Core, scene: &mut Scene) {
-    let pairs = core.twin_pairs().iter().filter(|(original, _)| core.is_byzantine(*original));
+    let pairs = core.twin_pairs().iter().filter(|TwinPair { original, .. }| core.is_byzantine(*original));
     // The map has room for only one long label.
     let label_id = if pairs.clone().count() == 1 { "twins-outline" } else { "fault-byzantine" };
-    for (original, twin) in pairs {
+    for TwinPair { original, twin } in pairs {
         place_beside(&mut scene.columns, original.0, twin.0);
         let label = text!(label_id, node = core.meta[original.index()].name);
         scene.outlines.push(Outline::new("byzantine", label, vec![original.0, twin.0]).tone(Tone::Bad));
@@ -23,7 +24,7 @@ pub(super) fn complete(core: &Core, scene: &mut Scene) {
 pub(super) fn hide_partitioned_links(snapshot: &mut Snapshot) {
     let Snapshot { actors, links, partitions, .. } = snapshot;
     if actors.iter().any(|actor| actor.identity != actor.id) {
-        let is_cut = |(a, b)| partitions.iter().any(|partition| partition.separates(a, b));
+        let is_cut = |ends: DirectedLink| partitions.iter().any(|partition| partition.separates(ends.from, ends.to));
         on_demand!(part::TWINS, links.retain(|link| !is_cut(link.ends)));
     }
 }

@@ -1,5 +1,6 @@
 //! Builds the second run of a comparison, from another branch, algorithm, cluster size or settings.
 
+use netsplit_protocols::parts::record::ServerCount;
 use netsplit_protocols::registry;
 use netsplit_scenario::{Compare, Problem, Problems, Scenario};
 
@@ -73,7 +74,7 @@ pub fn compared_scenario(scenario: &Scenario) -> Result<Scenario, Problems> {
     }
     let system = &mut compared.system;
     let is_resizable = registry::find(&system.pattern, &system.algorithm)
-        .is_some_and(|algorithm| matches!(algorithm.nodes, (min, max, _) if min < max));
+        .is_some_and(|algorithm| matches!(algorithm.nodes, ServerCount { min, max, .. } if min < max));
     if is_resizable && compare.nodes.is_some() {
         system.nodes = compare.nodes;
     }

@@ -6,6 +6,7 @@
 //! too. A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
 use netsplit_scenario::{Action, Branch, Duration, Fault, Operation, Scenario};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
 
 use crate::catalog::declarations::capabilities_of;
@@ -114,8 +115,8 @@ pub(crate) fn first_difference(a: &Scenario, b: &Scenario) -> Option<u64> {
     [faults, chaos, actions, operations].into_iter().flatten().min()
 }
 
-/// The earliest time at which the runs of two scenarios can differ (ns), or `None` if they are the same.
-pub fn earliest_difference(a: &Scenario, b: &Scenario) -> Option<u64> {
+/// The earliest time at which the runs of two scenarios can differ, or `None` if they are the same.
+pub fn earliest_difference(a: &Scenario, b: &Scenario) -> Option<Nanos> {
     if !same_setup(a, &Scenario { duration: a.duration, ..b.clone() }) {
         return Some(0);
     }

@@ -15,6 +15,7 @@ pub mod diff;
 
 pub use comparison::compared_scenario;
 
+use netsplit_sim::time::Nanos;
 use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::document::View;
 use netsplit_scenario::{Branch, Compare, Problem, Problems, Scenario, limits};
@@ -39,10 +40,10 @@ pub struct BranchFrame {
     pub name: String,
     /// The id of the parent, or `None` for the main branch.
     pub parent: Option<u32>,
-    /// The earliest time at which the branch can differ from its parent (ns).
-    pub from: u64,
-    /// The furthest time that has been simulated (ns).
-    pub reached: u64,
+    /// The earliest time at which the branch can differ from its parent.
+    pub from: Nanos,
+    /// The furthest time that has been simulated.
+    pub reached: Nanos,
     pub current: bool,
     /// A description of how the branch differs from its parent.
     pub differs: String,
@@ -53,16 +54,16 @@ struct BranchState {
     id: u32,
     name: String,
     parent: Option<u32>,
-    /// The earliest time at which the branch can differ from its parent (ns).
-    from: u64,
+    /// The earliest time at which the branch can differ from its parent.
+    from: Nanos,
     /// The full scenario. It is up to date only while `experiment` is `None`, so use [`Self::document`].
     scenario: Scenario,
     /// `None` if the branch has been evicted or has never been opened.
     experiment: Option<Experiment>,
-    /// The cursor's time when the branch was last deactivated (ns).
-    saved_cursor: u64,
-    /// The frontier's time at that point (ns).
-    saved_frontier: u64,
+    /// The cursor's time when the branch was last deactivated.
+    saved_cursor: Nanos,
+    /// The frontier's time at that point.
+    saved_frontier: Nanos,
     /// The value of [`Branches::use_counter`] at that point, for evicting the least recently used branch.
     last_used: u64,
 }
@@ -213,7 +214,7 @@ impl Branches {
     pub fn edit<R>(
         &mut self,
         change: impl FnOnce(&mut Experiment) -> Result<R, Problems>,
-    ) -> Result<(R, Option<u32>), Problems> {
+    ) -> Result<Edited<R>, Problems> {
         let old = self.current();
         let mut changed = old.fork();
         let result = change(&mut changed)?;
@@ -221,10 +222,10 @@ impl Branches {
         let Some(from) = from.filter(|from| *from <= old.frontier()) else {
             // Nothing that has been simulated is affected, so no new branch is needed.
             *self.current_mut() = changed;
-            return Ok((result, None));
+            return Ok(Edited { result, new_branch: None });
         };
         let description = diff::describe_difference(old.document(), changed.document());
-        Ok((result, Some(self.branch_off(&description, from, changed)?)))
+        Ok(Edited { result, new_branch: Some(self.branch_off(&description, from, changed)?) })
     }
 
     /// Like [`Self::edit`], but changes the current branch in place, so that a gesture such as dragging a
@@ -240,7 +241,7 @@ impl Branches {
         let branch = &self.branches[self.current];
         let has_children = self.branches.iter().any(|other| other.parent == Some(branch.id));
         let (Some(parent), false) = (self.parent(branch), has_children) else {
-            let (result, _new_branch) = self.edit(change)?;
+            let Edited { result, new_branch: _new_branch } = self.edit(change)?;
             return Ok(result);
         };
         let mut changed = self.current().fork();
@@ -276,11 +277,11 @@ impl Branches {
         self.add_fork(now, fork)
     }
 
-    /// Like [`Self::fork`], but at `time` (ns). See [`Experiment::edit_at`].
+    /// Like [`Self::fork`], but at `time`. See [`Experiment::edit_at`].
     ///
     /// # Errors
     /// Fails if there are already [`limits::BRANCHES`] branches.
-    pub fn fork_at(&mut self, time: u64) -> Result<u32, Problems> {
+    pub fn fork_at(&mut self, time: Nanos) -> Result<u32, Problems> {
         let mut fork = self.current().fork();
         fork.edit_at(time).discard_future();
         self.add_fork(time, fork)
@@ -319,14 +320,14 @@ impl Branches {
         }
     }
 
-    /// Makes another branch current. Returns the time at which its cursor belongs (ns), or `None` if the id
+    /// Makes another branch current. Returns the time at which its cursor belongs, or `None` if the id
     /// is unknown.
     ///
     /// The cursor of an evicted branch may be earlier than that time, and the caller should then advance it.
     ///
     /// # Errors
     /// Fails if the branch came from a document and its scenario is invalid.
-    pub fn switch(&mut self, id: u32) -> Result<Option<u64>, Problems> {
+    pub fn switch(&mut self, id: u32) -> Result<Option<Nanos>, Problems> {
         let Some(index) = self.index_by_id(id) else { return Ok(None) };
         if index != self.current {
             self.deactivate_current();
@@ -497,6 +498,14 @@ impl Branches {
     }
 }
 
+/// The result of [`Branches::edit`].
+#[derive(Debug)]
+pub struct Edited<R> {
+    pub result: R,
+    /// The id of the branch that the edit has created, if it had to.
+    pub new_branch: Option<u32>,
+}
+
 fn truncate_name(name: &str) -> String {
     let start: String = name.chars().take(MAX_GENERATED_NAME_CHARS).collect();
     match start.rsplit_once(' ') {
@@ -545,7 +554,7 @@ mod tests {
         tree.current_mut().seek(4_000_000_000);
         let mut crash = Fault::new(Duration::default(), "crash");
         crash.target = Target::Role("server".to_owned());
-        let (_, id) = tree.edit(|experiment| experiment.inject(crash)).expect("valid");
+        let Edited { new_branch: id, .. } = tree.edit(|experiment| experiment.inject(crash)).expect("valid");
         assert!(id.is_some());
         tree.current_mut().seek(8_000_000_000);
         let branch_hash = tree.current().trace_hash();

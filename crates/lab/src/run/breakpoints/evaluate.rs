@@ -7,6 +7,7 @@
 //! A [`Breakpoint`] keeps its condition in `at`, and `on` says whether it is enabled. A *fact* is a labeled
 //! value in a node's view. The *cursor* is the run's current position.
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::history::{Observation, ObservationKind, Outcome};
 use netsplit_sim::trace::Kind;
@@ -16,7 +17,7 @@ use crate::catalog::ids::StringId;
 use crate::i18n::text;
 use crate::run::breakpoints::{Breakpoint, StopCondition};
 use crate::run::experiment::Experiment;
-use crate::run::experiment::statistics::share_answered_within;
+use crate::run::experiment::statistics::{OperationCounts, share_answered_within};
 use crate::run::monitors::lost_writes::{DROPPED_WRITES_SERIES, LOST_WRITES_SERIES, series_values};
 use crate::run::numbering::{core_of, message_kinds};
 use crate::run::recording::recorder::SAMPLES_PER_BUCKET;
@@ -30,8 +31,8 @@ const MAX_SERVERS_FOR_REACHABILITY: usize = 256;
 
 /// The events since the conditions were last evaluated.
 pub(crate) struct Step<'a> {
-    /// The time at which the step began (ns).
-    pub start: u64,
+    /// The time at which the step began.
+    pub start: Nanos,
     pub records: &'a [TraceRecord],
     pub observations: &'a [Observation],
 }
@@ -68,7 +69,7 @@ fn fact_wordings(experiment: &Experiment, node: u32, label: &str) -> Option<(Str
         }
         "caption" => Some(wordings(view(Detail::Full).caption)),
         _ => view(Detail::Full).items.into_iter().find_map(|item| match item {
-            Item::Fact(name, value) if has_label(name) => Some(wordings(value)),
+            Item::Fact { label: name, value } if has_label(name) => Some(wordings(value)),
             _ => None,
         }),
     }
@@ -101,7 +102,7 @@ pub fn metric_value(experiment: &Experiment, id: &str) -> Option<f64> {
     let core = experiment.simulation.core();
     match id {
         "ok" | "failed" => {
-            let (ok, failed, _overdue) = experiment.operation_counts();
+            let OperationCounts { ok, failed, overdue: _overdue } = experiment.operation_counts();
             Some(if id == "ok" { ok } else { failed } as f64)
         }
         "waiting" => Some(core.nodes.iter().map(|node| u64::from(node.queued)).sum::<u64>() as f64),
@@ -123,17 +124,17 @@ pub fn metric_value(experiment: &Experiment, id: &str) -> Option<f64> {
 /// Whether a state condition holds at the cursor. Always false for an occurrence.
 pub(crate) fn condition_holds(experiment: &Experiment, condition: &StopCondition) -> bool {
     match condition {
-        StopCondition::Metric(id, above, threshold) => metric_value(experiment, id)
+        StopCondition::Metric { id, above, threshold } => metric_value(experiment, id)
             .is_some_and(|value| if *above { value > *threshold } else { value < *threshold }),
-        StopCondition::Fact(node, label, value) => fact_wordings(experiment, *node, label)
+        StopCondition::Fact { node, label, value } => fact_wordings(experiment, *node, label)
             .is_some_and(|(current, former)| current == *value || former.as_ref() == Some(value)),
-        StopCondition::Promise(id, grade) => {
+        StopCondition::Promise { id, outcome: grade } => {
             experiment.checks().promise_has_grade(id, *grade, PROMISE_CHECK_STEPS)
         }
-        StopCondition::Answered(share, within) => {
+        StopCondition::Answered { fraction: share, latency: within } => {
             share_answered_within(experiment, *within).is_some_and(|actual| actual >= *share)
         }
-        StopCondition::At(_) | StopCondition::Event(..) | StopCondition::Message(_) => false,
+        StopCondition::At(_) | StopCondition::Event { .. } | StopCondition::Message(_) => false,
     }
 }
 
@@ -150,9 +151,9 @@ pub(crate) fn next_check_time(experiment: &Experiment, breakpoints: &[Breakpoint
     enabled.map(|breakpoint| due_time(experiment, &breakpoint.at)).min().unwrap_or(u64::MAX)
 }
 
-/// The next time at which a condition must be evaluated even if no event happens (ns), or `u64::MAX` if there
+/// The next time at which a condition must be evaluated even if no event happens, or `u64::MAX` if there
 /// is none.
-pub(super) fn due_time(experiment: &Experiment, condition: &StopCondition) -> u64 {
+pub(super) fn due_time(experiment: &Experiment, condition: &StopCondition) -> Nanos {
     match (condition, poll_interval(experiment, condition)) {
         (StopCondition::At(time), _) if *time > experiment.now() => *time,
         (_, Some(interval)) => (experiment.now() / interval + 1) * interval,
@@ -160,12 +161,12 @@ pub(super) fn due_time(experiment: &Experiment, condition: &StopCondition) -> u6
     }
 }
 
-/// The time between evaluations of a polled condition (ns), or `None` if the condition is not polled.
-fn poll_interval(experiment: &Experiment, condition: &StopCondition) -> Option<u64> {
+/// The time between evaluations of a polled condition, or `None` if the condition is not polled.
+fn poll_interval(experiment: &Experiment, condition: &StopCondition) -> Option<Nanos> {
     let sample_interval = experiment.recorder.sample_interval.max(1);
     match condition {
-        StopCondition::Metric(..) => Some(sample_interval),
-        StopCondition::Promise(..) | StopCondition::Answered(..) => {
+        StopCondition::Metric { .. } => Some(sample_interval),
+        StopCondition::Promise { .. } | StopCondition::Answered { .. } => {
             Some(sample_interval * SAMPLES_PER_BUCKET)
         }
         _ => None,
@@ -185,7 +186,7 @@ pub(super) fn has_occurred(experiment: &Experiment, condition: &StopCondition, s
             };
             step.records.iter().any(|record| record.kind == Kind::Arrive && name(record.label) == name(*kind))
         }
-        StopCondition::Event(kind, node_filter) => {
+        StopCondition::Event { kind, node: node_filter } => {
             let matches_node = |node: u32| node_filter.is_none_or(|wanted| wanted == node);
             let mut observed = step
                 .observations
@@ -193,18 +194,18 @@ pub(super) fn has_occurred(experiment: &Experiment, condition: &StopCondition, s
                 .filter(|observation| matches_node(observation.node.0))
                 .map(|observation| &observation.kind);
             match kind.as_str() {
-                "notable" => observed.any(|kind| matches!(kind, ObservationKind::Note(_, true))),
+                "notable" => observed.any(|kind| matches!(kind, ObservationKind::Note { is_notable: true, .. })),
                 "failed" => observed.any(|kind| {
-                    matches!(kind, ObservationKind::Complete(_, Outcome::Fail(_) | Outcome::Unknown(_), _))
+                    matches!(kind, ObservationKind::Complete { outcome: Outcome::Fail(_) | Outcome::Unknown(_), .. })
                 }),
-                "lost" => observed.any(|kind| matches!(kind, ObservationKind::Lost(..))),
+                "lost" => observed.any(|kind| matches!(kind, ObservationKind::Lost { .. })),
                 id => step.records.iter().any(|record| record.kind.id() == id && matches_node(record.node)),
             }
         }
-        StopCondition::Metric(..)
-        | StopCondition::Fact(..)
-        | StopCondition::Promise(..)
-        | StopCondition::Answered(..) => false,
+        StopCondition::Metric { .. }
+        | StopCondition::Fact { .. }
+        | StopCondition::Promise { .. }
+        | StopCondition::Answered { .. } => false,
     }
 }
 
@@ -212,7 +213,7 @@ pub(super) fn has_occurred(experiment: &Experiment, condition: &StopCondition, s
 pub(super) fn may_have_changed(experiment: &Experiment, condition: &StopCondition, step: &Step<'_>) -> bool {
     match (condition, poll_interval(experiment, condition)) {
         // A record without a node, such as a fault's, may affect any node.
-        (StopCondition::Fact(node, ..), _) => {
+        (StopCondition::Fact { node, .. }, _) => {
             step.records.iter().any(|record| record.node == *node || record.node == NO_NODE)
         }
         (_, Some(interval)) => step.start / interval != experiment.now() / interval,

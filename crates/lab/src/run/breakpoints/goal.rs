@@ -1,5 +1,6 @@
 //! Goals: sets of conditions that stop a run the first time they all hold together.
 
+use netsplit_sim::time::Nanos;
 use netsplit_scenario::BreakpointSpec;
 
 use crate::run::breakpoints::evaluate::{Step, condition_holds, due_time, has_occurred, may_have_changed};
@@ -12,10 +13,10 @@ use crate::run::experiment::Experiment;
 #[derive(Clone, Debug)]
 pub(crate) struct GoalTracker {
     conditions: Vec<StopCondition>,
-    /// For each condition, the time since which it has been true (ns), or `None` if it is false.
-    true_since: Vec<Option<u64>>,
-    /// The time at which all conditions first held together (ns).
-    pub met_at: Option<u64>,
+    /// For each condition, the time since which it has been true, or `None` if it is false.
+    true_since: Vec<Option<Nanos>>,
+    /// The time at which all conditions first held together.
+    pub met_at: Option<Nanos>,
 }
 
 impl GoalTracker {
@@ -32,8 +33,8 @@ impl GoalTracker {
         self.true_since.iter().map(Option::is_some)
     }
 
-    /// Forgets any progress that was made after `time` (ns).
-    pub(crate) fn rewind(&mut self, time: u64) {
+    /// Forgets any progress that was made after `time`.
+    pub(crate) fn rewind(&mut self, time: Nanos) {
         for since in self.true_since.iter_mut().chain([&mut self.met_at]) {
             *since = since.filter(|since| *since <= time);
         }
@@ -45,7 +46,7 @@ impl GoalTracker {
         for (condition, since) in self.conditions.iter().zip(&mut self.true_since) {
             *since = match condition {
                 // An occurrence cannot be tested afterward, so keep it if it lies in the past.
-                StopCondition::Event(..) | StopCondition::Message(_) => since.filter(|since| *since <= now),
+                StopCondition::Event { .. } | StopCondition::Message(_) => since.filter(|since| *since <= now),
                 StopCondition::At(time) => (*time <= now).then_some(*time),
                 _ => {
                     condition_holds(experiment, condition).then(|| since.map_or(now, |since| since.min(now)))
@@ -76,8 +77,8 @@ impl GoalTracker {
         is_newly_met
     }
 
-    /// The next time at which a condition must be evaluated even if no event happens (ns).
-    pub(crate) fn next_check_time(&self, experiment: &Experiment) -> u64 {
+    /// The next time at which a condition must be evaluated even if no event happens.
+    pub(crate) fn next_check_time(&self, experiment: &Experiment) -> Nanos {
         self.conditions.iter().map(|condition| due_time(experiment, condition)).min().unwrap_or(u64::MAX)
     }
 }

@@ -10,6 +10,7 @@ pub(crate) mod evaluate;
 pub(crate) mod goal;
 pub(crate) mod spec;
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::history::Observation;
 
 use crate::catalog::ids::string_id_enum;
@@ -33,26 +34,26 @@ pub(crate) const COMMON_METRICS: [&str; 5] = ["ok", "failed", "waiting", "up", "
 /// The condition of a breakpoint, or one part of a goal.
 #[derive(Clone, Debug, PartialEq)]
 pub enum StopCondition {
-    /// The run reaches this time (ns).
-    At(u64),
-    /// `(kind, node)`: an event happens at the node, or at any node if it is `None`. The kind is the id of an
+    /// The run reaches this time.
+    At(Nanos),
+    /// An event happens at the node, or at any node if it is `None`. The kind is the id of an
     /// [`EventKind`](crate::catalog::ids::EventKind), `"notable"` for a note that a node marks as important,
     /// or `"failed"` for a failed operation.
-    Event(String, Option<u32>),
+    Event { kind: String, node: Option<u32> },
     /// A message arrives whose kind has this index in the [legend](crate::Instance::legend).
     Message(u8),
-    /// `(id, above, threshold)`: a metric rises above the threshold, or falls below it if `above` is false.
+    /// A metric rises above the threshold, or falls below it if `above` is false.
     /// The id names one of the algorithm's series or of [`COMMON_METRICS`], or a part's, such as `db.lag`. Polled at every sample.
-    Metric(String, bool, f64),
-    /// `(node, label, value)`: a fact (a labeled value in the node's view) takes this value. The labels
+    Metric { id: String, above: bool, threshold: f64 },
+    /// A fact (a labeled value in the node's view) takes this value. The labels
     /// `"state"` and `"caption"` select those parts of the view. As in documents, both strings are in English
     /// regardless of the display language.
-    Fact(u32, String, String),
-    /// `(promise id, outcome)`: the promise has this outcome. Polled once per chart bucket.
-    Promise(String, PromiseOutcome),
-    /// `(fraction, latency)`: at least this fraction of the requests after the warm-up were answered within
-    /// the latency (ns). Polled once per chart bucket.
-    Answered(f64, u64),
+    Fact { node: u32, label: String, value: String },
+    /// The promise has this outcome. Polled once per chart bucket.
+    Promise { id: String, outcome: PromiseOutcome },
+    /// At least this fraction of the requests after the warm-up were answered within
+    /// the latency. Polled once per chart bucket.
+    Answered { fraction: f64, latency: Nanos },
 }
 
 string_id_enum! {
@@ -121,8 +122,8 @@ impl StopConditions {
         self.hit.take()
     }
 
-    /// The time at which all conditions of the goal first held together (ns).
-    pub fn goal_met_at(&self) -> Option<u64> {
+    /// The time at which all conditions of the goal first held together.
+    pub fn goal_met_at(&self) -> Option<Nanos> {
         self.goal.as_ref().and_then(|goal| goal.met_at)
     }
 
@@ -142,8 +143,8 @@ impl StopConditions {
             || self.goal.as_ref().is_some_and(GoalTracker::is_pending)
     }
 
-    /// Forgets any progress toward the goal that was made after `time` (ns).
-    pub(super) fn rewind_goal(&mut self, time: u64) {
+    /// Forgets any progress toward the goal that was made after `time`.
+    pub(super) fn rewind_goal(&mut self, time: Nanos) {
         if let Some(goal) = &mut self.goal {
             goal.rewind(time);
         }
@@ -168,8 +169,8 @@ impl StopConditions {
         self.goal.as_mut().is_some_and(|goal| goal.is_pending() && goal.arm(experiment))
     }
 
-    /// The next time at which a condition must be evaluated even if no event happens (ns).
-    pub(super) fn next_check_time(&self, experiment: &Experiment) -> u64 {
+    /// The next time at which a condition must be evaluated even if no event happens.
+    pub(super) fn next_check_time(&self, experiment: &Experiment) -> Nanos {
         let pending_goal = self.goal.as_ref().filter(|goal| goal.is_pending());
         let goal_time = pending_goal.map_or(u64::MAX, |goal| goal.next_check_time(experiment));
         goal_time.min(evaluate::next_check_time(experiment, &self.breakpoints))

@@ -3,6 +3,7 @@
 //! A [`BreakpointSpec`] is a flat record of optional fields, and those that are set determine the kind of
 //! condition. A [`Breakpoint`] keeps its condition in `at`, and `on` says whether it is enabled.
 
+use netsplit_protocols::parts::record::FormerMessage;
 use netsplit_scenario::{BreakpointSpec, Duration, limits};
 
 use crate::catalog::declarations::capabilities_of;
@@ -30,14 +31,14 @@ pub fn to_spec(experiment: &Experiment, breakpoint: &Breakpoint) -> Option<Break
             }
             spec.at = Some(Duration(*time));
         }
-        StopCondition::Event(kind, node) => {
+        StopCondition::Event { kind, node } => {
             spec.event = Some(kind.clone());
             if let Some(node) = node {
                 spec.node = Some(node_name(*node)?);
             }
         }
         StopCondition::Message(kind) => spec.message = Some(message_id(experiment, *kind)?),
-        StopCondition::Metric(id, above, threshold) => {
+        StopCondition::Metric { id, above, threshold } => {
             spec.metric = Some(checked_name(id)?);
             let threshold = Some(*threshold).filter(|value| value.abs() <= limits::BREAKPOINT_THRESHOLD)?;
             if *above {
@@ -46,16 +47,16 @@ pub fn to_spec(experiment: &Experiment, breakpoint: &Breakpoint) -> Option<Break
                 spec.below = Some(threshold);
             }
         }
-        StopCondition::Fact(node, label, value) => {
+        StopCondition::Fact { node, label, value } => {
             spec.node = Some(node_name(*node)?);
             spec.fact = Some(checked_name(label)?);
             spec.becomes = Some(checked_text(value, limits::TEXT_CHARS)?);
         }
-        StopCondition::Promise(id, grade) => {
+        StopCondition::Promise { id, outcome: grade } => {
             spec.promise = Some(checked_name(id)?);
             spec.is = Some(grade.id().to_owned());
         }
-        StopCondition::Answered(share, within) => {
+        StopCondition::Answered { fraction: share, latency: within } => {
             spec.answered = Some(*share);
             spec.within = Some(Duration(*within));
         }
@@ -79,23 +80,23 @@ fn from_spec(experiment: &Experiment, spec: &BreakpointSpec) -> Option<Breakpoin
             Some(name) => Some(node_index(name)?),
             None => None,
         };
-        StopCondition::Event(kind.clone(), node)
+        StopCondition::Event { kind: kind.clone(), node }
     } else if let Some(name) = &spec.message {
         let algorithm = experiment.instance().algorithm();
         // The document may use a former name of the message kind.
-        let renamed = algorithm.former.iter().find(|(old_name, _)| old_name == name);
-        let name = renamed.map_or(name.as_str(), |(_, new_name)| new_name);
+        let renamed = algorithm.former.iter().find(|former| former.name == name);
+        let name = renamed.map_or(name.as_str(), |former| former.successor.unwrap_or_default());
         StopCondition::Message(
             (0..=u8::MAX).find(|kind| message_id(experiment, *kind).is_some_and(|id| id == name))?,
         )
     } else if let Some(id) = &spec.metric {
-        StopCondition::Metric(id.clone(), spec.above.is_some(), spec.above.or(spec.below)?)
+        StopCondition::Metric { id: id.clone(), above: spec.above.is_some(), threshold: spec.above.or(spec.below)? }
     } else if let Some(id) = &spec.promise {
-        StopCondition::Promise(id.clone(), PromiseOutcome::from_id(spec.is.as_ref()?)?)
+        StopCondition::Promise { id: id.clone(), outcome: PromiseOutcome::from_id(spec.is.as_ref()?)? }
     } else if let Some(share) = spec.answered {
-        StopCondition::Answered(share, spec.within?.0)
+        StopCondition::Answered { fraction: share, latency: spec.within?.0 }
     } else {
-        StopCondition::Fact(node_index(spec.node.as_ref()?)?, spec.fact.clone()?, spec.becomes.clone()?)
+        StopCondition::Fact { node: node_index(spec.node.as_ref()?)?, label: spec.fact.clone()?, value: spec.becomes.clone()? }
     };
     Some(Breakpoint { is_enabled: !spec.off, ..Breakpoint::new(condition) })
 }

@@ -4,17 +4,20 @@
 //! The field names are JSON keys, so they cannot change. Elsewhere, `operations` is called the *witness*, the
 //! `is_culprit` operation the *culprit*, and `conflicting` the *conflicting* operation.
 
+use netsplit_sim::time::Nanos;
+
 use crate::catalog::ids::StringId;
 use crate::catalog::ids::string_id_enum;
 use serde::Serialize;
+use serde_tuple::Serialize_tuple;
 
 /// A consistency violation, explained by a witness: a minimal set of operations that contradict each other.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Finding {
     /// The number of the event that completed the violating operation.
     pub event: u64,
-    /// The time of that event (ns).
-    pub time: u64,
+    /// The time of that event.
+    pub time: Nanos,
     /// The id of a [`FindingKind`], such as `"stale_read"`.
     pub kind: &'static str,
     /// A short heading.
@@ -27,9 +30,8 @@ pub struct Finding {
     /// The index in `operations` of the operation that directly contradicts the violating one, if any.
     #[serde(rename = "clash")]
     pub conflicting: Option<usize>,
-    /// Descriptions of `(real-time order, value order)` for those two operations. Both are empty if there is
-    /// no such pair.
-    pub order: (String, String),
+    /// The two orders of those two operations. Both are empty if there is no such pair.
+    pub order: ConflictingOrders,
     /// The edges of the dependency cycle, if the witness is a cycle of transactions.
     pub links: Vec<Dependency>,
     /// Why no order of the operations is valid.
@@ -44,6 +46,13 @@ impl Finding {
     pub fn kind(&self) -> FindingKind {
         FindingKind::from_id(self.kind).unwrap_or(FindingKind::NoOrder)
     }
+}
+
+/// Descriptions of two orders that contradict each other.
+#[derive(Clone, Debug, PartialEq, Eq, Default, Serialize_tuple)]
+pub struct ConflictingOrders {
+    pub real_time: String,
+    pub by_value: String,
 }
 
 /// An ordering constraint between two transactions of a witness.
@@ -71,10 +80,10 @@ impl Dependency {
 pub struct WitnessOperation {
     /// The client's name.
     pub client: String,
-    /// The time of the invocation (ns).
-    pub from: u64,
-    /// The time of the response (ns), or `None` if there was none.
-    pub to: Option<u64>,
+    /// The time of the invocation.
+    pub from: Nanos,
+    /// The time of the response, or `None` if there was none.
+    pub to: Option<Nanos>,
     pub write: bool,
     /// A short label with the key and value, such as "x = 7".
     #[serde(rename = "words")]

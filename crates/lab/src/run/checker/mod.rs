@@ -20,6 +20,7 @@ use std::any::Any;
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use netsplit_sim::time::Nanos;
 use netsplit_checker::History;
 use netsplit_checker::live::{LiveChecker, Violation};
 use netsplit_protocols::operations::{Model, Object};
@@ -28,7 +29,7 @@ use netsplit_protocols::registry::Algorithm;
 use objects::{ObjectCheckers, has_special_objects};
 
 pub(crate) use finding::FindingKind;
-pub use finding::{Dependency, DependencyKind, Finding, WitnessOperation};
+pub use finding::{ConflictingOrders, Dependency, DependencyKind, Finding, WitnessOperation};
 pub use objects::needs_object_checkers;
 
 /// The position of a violation: the first completion that no valid order can explain.
@@ -38,8 +39,8 @@ pub(crate) struct ViolationMark {
     pub record: usize,
     /// The number of the event that produced the completion.
     pub event: u64,
-    /// The time of that event (ns).
-    pub time: u64,
+    /// The time of that event.
+    pub time: Nanos,
     /// The index of the object in [`ObjectCheckers`], or `None` for a register. For the user's code, it is
     /// an index into [`code::CodeChecker::found`].
     pub object_index: Option<usize>,

@@ -17,7 +17,7 @@ use netsplit_protocols::systems::maelstrom::workload::Config;
 use netsplit_protocols::systems::maelstrom::{Source, Testbed};
 use netsplit_scenario::{Code, Duration, Problem, ProblemMessage, Problems, Scenario};
 use netsplit_sim::Simulation;
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 
 pub(super) use netsplit_protocols::systems::maelstrom::BACKLOG_LIMIT;
 pub use netsplit_protocols::systems::maelstrom::interpreter::Program;
@@ -53,8 +53,8 @@ pub(crate) fn config(scenario: &Scenario) -> Config {
     Config::of(&resolve_settings(workload_of(scenario).params(), &[&scenario.system.params]))
 }
 
-/// How long a run must continue after `workload.stop` (ns).
-fn settle_time(scenario: &Scenario) -> u64 {
+/// How long a run must continue after `workload.stop`.
+fn settle_time(scenario: &Scenario) -> Nanos {
     let mean_latency = to_sim_distribution(&scenario.network.latency).mean() as u64;
     workload_of(scenario).settle_time(config(scenario).recovery_time, mean_latency)
 }

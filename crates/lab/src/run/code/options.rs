@@ -143,7 +143,7 @@ pub(super) mod topology {
 
     fn names() -> Vec<&'static str> {
         let Kind::Choice(options) = Topology::OPTION.param("").kind else { return Vec::new() };
-        options.iter().map(|(name, _)| *name).collect()
+        options.to_vec()
     }
 
     pub(crate) fn name(topology: Topology) -> &'static str {

@@ -172,7 +172,7 @@ impl TestPlan {
         check_range("recovery_time", self.recovery_time, 0.0..=MAX_SECONDS)?;
         for (field, count) in self.counts() {
             let declared = record_of(self.workload).params.iter().find(|param| param.id == field);
-            if let (Some(count), Some(Kind::Int(_, _, max))) = (count, declared.map(|param| param.kind)) {
+            if let (Some(count), Some(Kind::Int { max, .. })) = (count, declared.map(|param| param.kind)) {
                 check_range(field, count.into(), 1.0..=max as f64)?;
             }
         }

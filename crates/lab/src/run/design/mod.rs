@@ -21,6 +21,7 @@ use netsplit_protocols::registry::Algorithm;
 use netsplit_protocols::systems::design::{Category, DESIGN};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::design::{DesignNodes, Objective};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::{Promise, Settings};
 
 use crate::run::experiment::Experiment;
@@ -83,8 +84,8 @@ pub struct LostRequest {
     pub request: u32,
     /// The name of the part that lost it.
     pub part: String,
-    /// The time at which the loss was detected (ns).
-    pub time: u64,
+    /// The time at which the loss was detected.
+    pub time: Nanos,
 }
 
 impl Experiment {

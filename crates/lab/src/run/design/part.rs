@@ -7,6 +7,7 @@ use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 
 use netsplit_scenario::{Action, Duration, Fault, LinkName, MessageName, Scenario, Target};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::composite::{Feed, Member};
 use netsplit_sim::fault::{self, FaultKind, Selector};
 
@@ -38,8 +39,8 @@ impl Standalone {
         Self { scenario: Rc::new(scenario), is_graded, replay: RefCell::new(None) }
     }
 
-    /// Tells the replay that the run may change from `time` (ns) on.
-    pub(in crate::run) fn invalidate_from(&mut self, time: u64) {
+    /// Tells the replay that the run may change from `time` on.
+    pub(in crate::run) fn invalidate_from(&mut self, time: Nanos) {
         if let Some(replay) = self.replay.get_mut() {
             replay.changed_from = Some(replay.changed_from.map_or(time, |earlier| earlier.min(time)));
         }
@@ -55,8 +56,8 @@ struct PartRun {
     experiment: Experiment,
     /// Forks of the design share this feed, so it is refilled before each use.
     feed: Feed,
-    /// The earliest time (ns) from which the design's run has changed since the replay last moved.
-    changed_from: Option<u64>,
+    /// The earliest time from which the design's run has changed since the replay last moved.
+    changed_from: Option<Nanos>,
 }
 
 impl Clone for PartRun {

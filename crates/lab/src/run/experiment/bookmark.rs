@@ -3,6 +3,7 @@
 //! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
 //! A scenario saves them as `view.cursor` and `view.reached`.
 
+use netsplit_sim::time::Nanos;
 use netsplit_scenario::document::{Cursor, Semantics, TraceHash};
 use netsplit_scenario::{Duration, Scenario, to_value};
 
@@ -11,27 +12,27 @@ use crate::catalog::redaction::shared_document;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::pacing::SeekTarget;
 
-/// The longest that a scenario without a cursor runs before it is first displayed (ns).
-const MAX_WARM_UP: u64 = 2_000_000_000;
+/// The longest that a scenario without a cursor runs before it is first displayed.
+const MAX_WARM_UP: Nanos = 2_000_000_000;
 /// The event budget for that warm-up.
 const WARM_UP_EVENTS: u64 = 100_000;
-/// How long before its first fault, or a story's first moment, a scenario opens (ns).
-pub(crate) const OPENING_LEAD: u64 = 1_000_000_000;
+/// How long before its first fault, or a story's first moment, a scenario opens.
+pub(crate) const OPENING_LEAD: Nanos = 1_000_000_000;
 /// The event budget for reaching a story's first moment or a saved frontier.
 const CATCH_UP_EVENTS: u64 = 1_000_000;
 
-/// The time of the scenario's first fault, action or operation (ns). Those at time 0 count as setup and are
+/// The time of the scenario's first fault, action or operation. Those at time 0 count as setup and are
 /// ignored.
-pub(crate) fn first_scheduled_time(scenario: &Scenario) -> Option<u64> {
+pub(crate) fn first_scheduled_time(scenario: &Scenario) -> Option<Nanos> {
     let faults = scenario.faults.iter().map(|fault| fault.at.nanos());
     let actions = scenario.actions.iter().map(|action| action.at.nanos());
     let operations = scenario.operations.iter().map(|operation| operation.at.nanos());
     faults.chain(actions).chain(operations).filter(|time| *time > 0).min()
 }
 
-/// The time at which a scenario without a cursor opens (ns): after the cluster has started up, but before the
+/// The time at which a scenario without a cursor opens: after the cluster has started up, but before the
 /// first fault.
-pub(crate) fn default_opening_time(scenario: &Scenario) -> u64 {
+pub(crate) fn default_opening_time(scenario: &Scenario) -> Nanos {
     let first = first_scheduled_time(scenario).unwrap_or(u64::MAX);
     MAX_WARM_UP.min(scenario.duration.nanos() / 8).min(first.saturating_sub(OPENING_LEAD))
 }
@@ -71,8 +72,8 @@ impl Experiment {
     }
 }
 
-/// The time of the cursor that was saved in the scenario, if any (ns).
-pub fn saved_cursor(experiment: &Experiment) -> Option<u64> {
+/// The time of the cursor that was saved in the scenario, if any.
+pub fn saved_cursor(experiment: &Experiment) -> Option<Nanos> {
     experiment.scenario.view.cursor.map(|cursor| cursor.time.0)
 }
 

@@ -11,6 +11,7 @@
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::names;
 use netsplit_scenario::{Action, Duration, Fault, Operation, Problem, Problems, Scenario};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::fault::FaultType;
 use netsplit_sim::history::Function;
 use serde_json::Value;
@@ -24,8 +25,8 @@ use crate::run::validation::validate;
 /// Edits the scenario of a running experiment. Returned by [`Experiment::edit`] and [`Experiment::edit_at`].
 pub struct Editor<'a> {
     pub(in crate::run) experiment: &'a mut Experiment,
-    /// The time that stands for the cursor in every edit (ns).
-    time: u64,
+    /// The time that stands for the cursor in every edit.
+    time: Nanos,
     /// Whether an edit simulates its way back to `time`. Otherwise, that is left to the caller.
     replays: bool,
 }
@@ -36,11 +37,11 @@ impl Experiment {
         Editor { time: self.now(), replays: true, experiment: self }
     }
 
-    /// Makes edits as if the cursor were at `time` (ns), and simulates nothing.
+    /// Makes edits as if the cursor were at `time`, and simulates nothing.
     ///
     /// An edit may leave the cursor at an earlier snapshot. The caller can then return to `time` in slices, with
     /// [`Self::seek_toward`].
-    pub fn edit_at(&mut self, time: u64) -> Editor<'_> {
+    pub fn edit_at(&mut self, time: Nanos) -> Editor<'_> {
         Editor { time, replays: false, experiment: self }
     }
 

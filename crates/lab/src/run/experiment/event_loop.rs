@@ -209,7 +209,7 @@ impl Experiment {
         if self.has_nested_instances() {
             nested = drain_nested(self.simulation.as_mut(), &self.instances);
             nested.retain(|entry| {
-                matches!(entry.observation.kind, ObservationKind::Note(..) | ObservationKind::Lost(..))
+                matches!(entry.observation.kind, ObservationKind::Note { .. } | ObservationKind::Lost { .. })
             });
             self.stop_conditions.collect(nested.iter().map(|entry| &entry.observation));
         }
@@ -217,7 +217,7 @@ impl Experiment {
         // A partition that must not cut off any client takes several entries. Report only the first, as they are one fault.
         if self.capabilities.has_immune_clients {
             self.observation_buffer.retain(|observation| {
-                !matches!(observation.kind, ObservationKind::Fault(entry, _) if self.timeline.continues_fault(entry))
+                !matches!(observation.kind, ObservationKind::Fault { entry, .. } if self.timeline.continues_fault(entry))
             });
         }
         self.stop_conditions.collect(self.observation_buffer.iter());

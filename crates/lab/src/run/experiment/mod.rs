@@ -23,6 +23,7 @@ use netsplit_protocols::parts::names::{Naming, NamingScope};
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::design::DesignNodes;
 use netsplit_scenario::{Problems, Scenario};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::Simulation;
 use netsplit_sim::history::Observation;
 
@@ -298,18 +299,18 @@ impl Experiment {
         self.time_travel.step_log.truncate(0);
     }
 
-    /// The cursor's time (ns).
-    pub fn now(&self) -> u64 {
+    /// The cursor's time.
+    pub fn now(&self) -> Nanos {
         self.simulation.now()
     }
 
-    /// The furthest time that has been simulated (ns).
-    pub fn frontier(&self) -> u64 {
+    /// The furthest time that has been simulated.
+    pub fn frontier(&self) -> Nanos {
         self.time_travel.frontier.now
     }
 
-    /// The run's length (ns).
-    pub fn duration(&self) -> u64 {
+    /// The run's length.
+    pub fn duration(&self) -> Nanos {
         self.scenario.duration.0
     }
 

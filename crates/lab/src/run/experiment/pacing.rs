@@ -5,8 +5,10 @@
 //! the interpreter's estimate of its own time, in microseconds. Work decides where a call returns and where
 //! snapshots are taken, and never what happens in the run. Other runs do no work.
 
+use netsplit_sim::time::Nanos;
 use netsplit_interpreter::work_done;
 
+use crate::run::marks::EventMark;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::event_loop::RunOutcome;
 use crate::run::numbering::{has_run, locate_event};
@@ -35,8 +37,8 @@ impl WorkLimit {
 /// A position for [`Experiment::seek_toward`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SeekTarget {
-    /// Just after all events at this time (ns).
-    Time(u64),
+    /// Just after all events at this time.
+    Time(Nanos),
     /// Just after the event with this number.
     Event(u64),
     /// The cursor that is saved in the scenario.
@@ -110,8 +112,8 @@ impl Experiment {
     }
 }
 
-/// The event number and time (ns) to which [`Experiment::step_back`] would move from `event`, so that a caller can
+/// The event to which [`Experiment::step_back`] would move from `event`, so that a caller can
 /// seek there in slices. Only runs of user-written code know this, and only for their recent events.
-pub fn position_before(experiment: &Experiment, event: u64) -> Option<(u64, u64)> {
-    experiment.time_travel.step_log.step_before(event).map(|step| (step.end.events, step.end.now))
+pub fn position_before(experiment: &Experiment, event: u64) -> Option<EventMark> {
+    experiment.time_travel.step_log.step_before(event).map(|step| EventMark { event: step.end.events, time: step.end.now })
 }

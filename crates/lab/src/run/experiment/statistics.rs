@@ -6,7 +6,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use netsplit_sim::history::Tally;
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 
 use crate::run::experiment::Experiment;
 use crate::run::recording::last_second::LastSecond;
@@ -45,22 +45,29 @@ impl Experiment {
         self.tally().overdue_start_times(self.now()).filter(|start| *start >= warm_up).count() as u64
     }
 
-    /// The numbers of `(successful, failed or timed out, overdue)` operations at the cursor, excluding the
-    /// warm-up.
-    ///
-    /// An operation is overdue if it is still open and has waited longer than usual.
-    pub fn operation_counts(&self) -> (u64, u64, u64) {
+    /// Counts the operations at the cursor, excluding the warm-up.
+    pub fn operation_counts(&self) -> OperationCounts {
         // The tally needs no replay behind the frontier, but it includes the warm-up.
         if self.scenario.workload.warm_up.0 == 0 {
-            return (self.tally().ok, self.tally().failed, self.overdue_count());
+            return OperationCounts { ok: self.tally().ok, failed: self.tally().failed, overdue: self.overdue_count() };
         }
         let counts = self.metrics().operations();
-        (counts.ok, counts.failed + counts.timed_out, self.overdue_count())
+        OperationCounts { ok: counts.ok, failed: counts.failed + counts.timed_out, overdue: self.overdue_count() }
     }
 }
 
-/// Counts the operations up to the cursor again, from the latest snapshot that is no later than `from` (ns).
-fn recount_operations(experiment: &Experiment, from: u64) -> OperationCounter {
+/// The state of the clients' operations.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub struct OperationCounts {
+    pub ok: u64,
+    /// Those that failed or timed out.
+    pub failed: u64,
+    /// Those that are still open, and have waited longer than usual.
+    pub overdue: u64,
+}
+
+/// Counts the operations up to the cursor again, from the latest snapshot that is no later than `from`.
+fn recount_operations(experiment: &Experiment, from: Nanos) -> OperationCounter {
     let snapshots = &experiment.time_travel.snapshots;
     let snapshot =
         snapshots.latest(|snapshot| snapshot.events <= experiment.events() && snapshot.now <= from);
@@ -108,10 +115,10 @@ pub fn latency_by_outcome(experiment: &Experiment) -> LatencyByOutcome {
     experiment.metrics().latency_by_outcome()
 }
 
-/// The fraction of requests that were answered within `max_latency` (ns), or `None` if there are no
+/// The fraction of requests that were answered within `max_latency`, or `None` if there are no
 /// requests.
 ///
 /// As in the report, overdue requests count as unanswered, and requests from the warm-up are excluded.
-pub fn share_answered_within(experiment: &Experiment, max_latency: u64) -> Option<f64> {
+pub fn share_answered_within(experiment: &Experiment, max_latency: Nanos) -> Option<f64> {
     experiment.metrics().share_within(max_latency, experiment.overdue_count())
 }

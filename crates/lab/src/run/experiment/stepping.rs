@@ -3,6 +3,8 @@
 //! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
 //! A *step* is one event, except that a fault and its effects on all of its nodes make one step of several events.
 
+use netsplit_sim::time::Nanos;
+
 use super::MAIN_INSTANCE;
 use crate::run::breakpoints::evaluate::Step;
 use crate::run::experiment::Experiment;
@@ -21,8 +23,8 @@ const MAX_CODE_OVERRUN: u64 = 10_000;
 /// The result of [`Experiment::advance`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Advance {
-    /// The cursor's new time (ns).
-    pub reached_ns: u64,
+    /// The cursor's new time.
+    pub reached_ns: Nanos,
     /// Whether the target time, the end of the run or a stop condition was reached. False if the budget ran
     /// out first.
     pub done: bool,
@@ -147,8 +149,8 @@ impl Experiment {
         self.seek_forward(target);
     }
 
-    /// Moves the cursor to the position from which `target` (ns) is the fewest events ahead.
-    pub(in crate::run) fn restore_nearest_snapshot(&mut self, target: u64) {
+    /// Moves the cursor to the position from which `target` is the fewest events ahead.
+    pub(in crate::run) fn restore_nearest_snapshot(&mut self, target: Nanos) {
         self.restore_if_closer(|position| position.now <= target);
     }
 

@@ -7,6 +7,7 @@
 
 use netsplit_checker::{Call, Event, Record};
 use netsplit_protocols::registry::Algorithm;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::Simulation;
 use netsplit_sim::small;
 
@@ -29,9 +30,9 @@ pub(crate) enum Access {
 pub(crate) struct MissingValue {
     /// The history index of the invocation.
     pub invoke: usize,
-    /// The time (ns) at which the value was first missing with every disk accounted for. If `None`, it may have survived on
+    /// The time at which the value was first missing with every disk accounted for. If `None`, it may have survived on
     /// a server that is down.
-    pub certain_since: Option<u64>,
+    pub certain_since: Option<Nanos>,
     /// Whether the replicas have discarded everything outside the surviving versions since it went missing.
     pub is_settled: bool,
 }

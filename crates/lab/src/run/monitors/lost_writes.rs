@@ -7,8 +7,9 @@
 use netsplit_checker::{Call, History};
 use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::Algorithm;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::Simulation;
-use netsplit_sim::history::{Observation, ObservationKind};
+use netsplit_sim::history::{StoredValue, Key, Observation, ObservationKind};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
@@ -51,8 +52,8 @@ const MAX_LISTED_WRITES: usize = 2;
 pub(crate) struct LostWriteMonitor {
     /// Maps the history index of each reported write's invocation to the event at which it was reported.
     reported: Map<usize, u64>,
-    /// Each report's event, and the time (ns) at which the first of its new writes was lost.
-    loss_times: Vec<(u64, u64)>,
+    /// Each report's event, and the time at which the first of its new writes was lost.
+    loss_times: Vec<(u64, Nanos)>,
 }
 
 /// The result of [`LostWriteMonitor::poll`].
@@ -163,14 +164,25 @@ impl LostWriteMonitor {
     }
 }
 
-/// The time (ns) at which a recorded violation happened. A lost write can be reported long after its loss.
-pub(crate) fn occurred_at(experiment: &Experiment, record: &ViolationRecord) -> u64 {
+/// The time at which a recorded violation happened. A lost write can be reported long after its loss.
+pub(crate) fn occurred_at(experiment: &Experiment, record: &ViolationRecord) -> Nanos {
     if record.violation.invariant != ACKED_WRITES_SURVIVE {
         return record.time;
     }
     let mut loss_times = experiment.instance().lost_writes.iter().flat_map(|monitor| &monitor.loss_times);
     let report = loss_times.find(|(event, _)| *event == record.event);
     report.map_or(record.time, |(_, time)| *time)
+}
+
+/// The violation that has reported the loss of this write, if one has.
+pub(crate) fn report_of_loss(experiment: &Experiment, key: Key, value: StoredValue) -> Option<&ViolationRecord> {
+    let history = experiment.instance().history();
+    let is_wanted =
+        |invoke: usize| history.call(&history.records()[invoke]).and_then(written_version) == Some((key, value));
+    let mut reports = experiment.instance().lost_writes.iter().flat_map(LostWriteMonitor::reported);
+    let (_, event) = reports.find(|(invoke, _)| is_wanted(*invoke))?;
+    let mut violations = experiment.recorder.invariant_violations.iter();
+    violations.find(|record| record.event == event && record.violation.invariant == ACKED_WRITES_SURVIVE)
 }
 
 /// The values of the system's series at the cursor, with the counts of lost and dropped writes replaced by the lab's.

@@ -4,7 +4,7 @@
 //! Tombstones look alike, so they are counted: a key's third delete survives if the key has three tombstones.
 
 use netsplit_checker::versions::VersionSet;
-use netsplit_checker::{Call, Event, Outcome, Record};
+use netsplit_checker::{CasResult, Call, Event, Outcome, Record};
 use netsplit_sim::Simulation;
 use netsplit_sim::small::{self, Map};
 use netsplit_sim::view::StoredData;
@@ -132,7 +132,7 @@ pub(crate) fn acknowledged_write(records: &[Record], record: &Record) -> Option<
     let Event::Complete { invoke, outcome: Outcome::Ok(answer) } = record.entry else { return None };
     let Event::Invoke(call) = &records.get(invoke)?.entry else { return None };
     // A compare-and-set that returned 0 did not match, so it wrote nothing.
-    let is_failed_cas = matches!(call, Call::Cas { .. }) && answer == Some(0);
+    let is_failed_cas = matches!(call, Call::Cas { .. }) && CasResult::decode(answer) == CasResult::Mismatch;
     let (key, value) = written_version(call)?;
     (!is_failed_cas).then_some(Version { invoke, key, value })
 }

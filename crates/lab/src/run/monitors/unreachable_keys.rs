@@ -5,6 +5,7 @@
 
 use netsplit_checker::{Cause, Event, History, Outcome};
 use netsplit_protocols::parts::names;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::history::{Observation, ObservationKind};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
@@ -19,8 +20,8 @@ use crate::run::timeline::spans::effective_actions;
 /// The id of the invariant that every key is reachable in a healthy cluster.
 pub(crate) const EVERY_KEY_REACHED: &str = "every_key_reached";
 
-/// How far back requests are considered (ns).
-const WINDOW: u64 = 10_000_000_000;
+/// How far back requests are considered.
+const WINDOW: Nanos = 10_000_000_000;
 /// The number of failures needed to call a key unreachable, and of responses needed to call the other keys
 /// healthy.
 const MIN_REQUESTS: u64 = 6;

@@ -1,16 +1,14 @@
 //! Joins the bands that a system reports at each sample into periods. A *band* is a labeled interval on a lane of the
 //! timeline, such as one node's time as leader.
 
+use netsplit_sim::view::LaneBand;
 use netsplit_sim::digest;
 use netsplit_sim::small::Map;
-
-/// A band as a system reports it: `(lane id, label, hue)`.
-type Report = (&'static str, String, u32);
 
 /// The consecutive samples at which a system reported the same band. Times are in nanoseconds.
 #[derive(Clone, Debug)]
 pub(crate) struct Period {
-    pub report: Report,
+    pub report: LaneBand,
     pub from: u64,
     /// The time of the first sample without the band, or `None` if it is still open.
     pub to: Option<u64>,
@@ -33,7 +31,7 @@ pub(super) struct BandMark {
 
 impl BandLog {
     /// Continues or begins a period for each of `reports`, and ends all others at `time`.
-    pub(super) fn sample(&mut self, time: u64, reports: Vec<Report>) {
+    pub(super) fn sample(&mut self, time: u64, reports: Vec<LaneBand>) {
         let mut ended = std::mem::take(&mut self.open);
         for report in reports {
             let hash = digest::hashed(&report);
@@ -69,7 +67,7 @@ mod tests {
 
     #[test]
     fn a_rewind_reopens_the_bands_that_ended_later() {
-        let leader = |name: &str| vec![("leaders", name.to_owned(), 1)];
+        let leader = |name: &str| vec![LaneBand { lane: "leaders", label: name.to_owned(), hue: 1 }];
         let spans = |log: &BandLog| Vec::from_iter(log.periods.iter().map(|it| (it.from, it.to)));
         let mut log = BandLog::default();
         log.sample(1, leader("n1"));

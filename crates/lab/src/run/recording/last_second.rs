@@ -5,7 +5,7 @@
 //! as [`latency`](super::latency) describes.
 
 use netsplit_sim::history::Tally;
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 
 use crate::run::recording::chunked_list::ChunkedList;
 use crate::run::recording::metrics::{Bucket, EndedRequest};
@@ -16,8 +16,8 @@ const MAX_LOGGED_REQUESTS: usize = 1 << 16;
 /// The clients' requests in the second up to the cursor. Unlike the totals, they include the warm-up.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct LastSecond {
-    /// The length of the period (ns), which is less than a second at the start of a run.
-    pub(crate) length: u64,
+    /// The length of the period, which is less than a second at the start of a run.
+    pub(crate) length: Nanos,
     /// The number of requests that succeeded.
     pub ok: u64,
     /// The number that failed for a reason other than a timeout.

@@ -7,6 +7,7 @@
 //! latency would seem to fall while a queue grows.
 
 use hdrhistogram::Histogram;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::history::Tally;
 use serde::Serialize;
 
@@ -33,8 +34,8 @@ pub struct Latency {
 }
 
 impl Latency {
-    /// The statistics of these latencies (ns), or `None` if there are none.
-    pub(crate) fn of_successes(mut latencies: impl Iterator<Item = u64>) -> Option<Self> {
+    /// The statistics of these latencies, or `None` if there are none.
+    pub(crate) fn of_successes(mut latencies: impl Iterator<Item = Nanos>) -> Option<Self> {
         LatencyHistogram::of(&mut latencies).summarize(0)
     }
 }
@@ -76,8 +77,8 @@ impl LatencyHistogram {
         Self { histogram, sum: 0, max: 0 }
     }
 
-    /// A histogram of these latencies (ns), with the precision of a report.
-    pub(crate) fn of(latencies: &mut dyn Iterator<Item = u64>) -> Self {
+    /// A histogram of these latencies, with the precision of a report.
+    pub(crate) fn of(latencies: &mut dyn Iterator<Item = Nanos>) -> Self {
         let mut histogram = Self::new(TOTAL_DIGITS);
         latencies.for_each(|nanos| histogram.add(nanos));
         histogram
@@ -96,8 +97,8 @@ impl LatencyHistogram {
         let _ = self.histogram.add(&other.histogram);
     }
 
-    /// A copy that also has these latencies (ns).
-    pub(super) fn with(&self, latencies: &[u64]) -> Self {
+    /// A copy that also has these latencies.
+    pub(super) fn with(&self, latencies: &[Nanos]) -> Self {
         let mut copy = self.clone();
         latencies.iter().for_each(|nanos| copy.add(*nanos));
         copy
@@ -129,15 +130,15 @@ impl LatencyHistogram {
         (self.count() > 0).then(|| self.sum as f64 / self.count() as f64 / 1e6)
     }
 
-    /// The ages (ns) of the open requests that count beside the finished ones in this histogram: those that are overdue,
+    /// The ages of the open requests that count beside the finished ones in this histogram: those that are overdue,
     /// or older than its 99th percentile. The others have only just begun, and would make the system look faster than it
     /// is. `open_starts` has the start times of some of the open requests in `tally`.
     pub(super) fn waiting_ages(
         &self,
         open_starts: impl Iterator<Item = u64>,
         tally: &Tally,
-        now: u64,
-    ) -> Vec<u64> {
+        now: Nanos,
+    ) -> Vec<Nanos> {
         let last_overdue_start = tally.overdue_start_times(now).max();
         let p99 = self.quantile(0.99).unwrap_or(f64::INFINITY);
         let counts = |start: &u64| Some(*start) <= last_overdue_start || (now - start) as f64 / 1e6 > p99;
@@ -197,8 +198,8 @@ impl Latencies {
         Self { all: LatencyHistogram::new(digits), by_outcome: None, from_intended: None }
     }
 
-    /// Records a request's latency, and its delay between intended start and invocation (ns).
-    pub(super) fn add(&mut self, latency: u64, start_delay: u64, succeeded: bool) {
+    /// Records a request's latency, and its delay between intended start and invocation.
+    pub(super) fn add(&mut self, latency: Nanos, start_delay: u64, succeeded: bool) {
         if !succeeded && self.by_outcome.is_none() {
             let failures = LatencyHistogram::new(self.all.histogram.sigfig());
             self.by_outcome = Some(Box::new([self.all.clone(), failures]));

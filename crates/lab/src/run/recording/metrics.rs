@@ -8,9 +8,10 @@ use std::rc::Rc;
 
 use netsplit_checker::Cause;
 use netsplit_sim::history::{Outcome, Tally};
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 use serde::Serialize;
 
+use crate::run::marks::Period;
 use crate::run::recording::latency::{BUCKET_DIGITS, Latencies, Latency, LatencyByOutcome, TOTAL_DIGITS};
 use crate::run::recording::records::{Completion, OpenOperation, to_checker_cause};
 use crate::run::recording::write_outage::WriteOutages;
@@ -18,11 +19,11 @@ use crate::run::recording::write_outage::WriteOutages;
 const MICROSECOND: u64 = 1_000;
 const MILLISECOND: u64 = 1_000_000;
 
-/// The width of a chart bucket for a run of this duration (ns).
+/// The width of a chart bucket for a run of this duration.
 ///
 /// It is a round number that gives at most about 200 buckets. It is at least 100 ms unless the run is too
 /// short for that.
-pub fn bucket_width(duration: u64) -> u64 {
+pub fn bucket_width(duration: Nanos) -> Nanos {
     // Rounds up to 1, 2 or 5 times a power of ten.
     let round_up = |min: u64| {
         let mut unit = MICROSECOND;
@@ -97,13 +98,13 @@ impl EndedRequest {
 pub(crate) struct EarlyFailures {
     pub count: u64,
     pub count_after_warm_up: u64,
-    /// The time at which the last of them ended (ns).
-    pub last_end: u64,
-    /// The times at which the first and the last of them were sent (ns).
-    pub sent: Option<(u64, u64)>,
+    /// The time at which the last of them ended.
+    pub last_end: Nanos,
+    /// The time from the sending of the first of them to that of the last.
+    pub sent: Option<Period>,
     pub first_success: Option<u64>,
-    /// The time of the first failure of a request that was sent in the second after that success (ns).
-    pub further_failure: Option<u64>,
+    /// The time of the first failure of a request that was sent in the second after that success.
+    pub further_failure: Option<Nanos>,
 }
 
 impl EarlyFailures {
@@ -117,8 +118,8 @@ impl EarlyFailures {
                 self.count_after_warm_up += 1;
             }
             self.last_end = request.time;
-            let (first, last) = self.sent.unwrap_or((invoked, invoked));
-            self.sent = Some((first.min(invoked), last.max(invoked)));
+            let Period { from: first, to: last } = self.sent.unwrap_or(Period { from: invoked, to: invoked });
+            self.sent = Some(Period { from: first.min(invoked), to: last.max(invoked) });
         } else if self.first_success.is_some_and(|first_success| invoked < first_success + SECOND) {
             self.further_failure.get_or_insert(request.time);
         }
@@ -156,8 +157,8 @@ pub(crate) struct OperationMetrics {
     pub bucket_width: u64,
     /// The buckets in time order, shared between clones. Unlike the totals, they include the warm-up.
     pub buckets: Vec<Rc<Bucket>>,
-    /// Operations invoked before this time are excluded from the totals (ns).
-    pub warm_up: u64,
+    /// Operations invoked before this time are excluded from the totals.
+    pub warm_up: Nanos,
     invoked: u64,
     ok: u64,
     failed: u64,
@@ -165,8 +166,8 @@ pub(crate) struct OperationMetrics {
     retries: u64,
     /// The number of unsuccessful operations for each of [`Cause::ALL`].
     causes: [u64; 6],
-    /// The start and end (ns) of the first of those operations.
-    pub first_failures: [Option<(u64, u64)>; 6],
+    /// When the first of those operations was open.
+    pub first_failures: [Option<Period>; 6],
     /// The first write whose only attempt ended with an unknown outcome, while its client kept running.
     pub first_unretried_write: Option<EndedRequest>,
     /// Unlike the totals, these include the warm-up.
@@ -234,7 +235,7 @@ impl OperationMetrics {
         }
         if let Some(index) = Cause::ALL.iter().position(|cause| Some(*cause) == failure) {
             self.causes[index] += 1;
-            self.first_failures[index].get_or_insert((invoked, time));
+            self.first_failures[index].get_or_insert(Period { from: invoked, to: time });
         }
         self.latencies.add(latency, start_delay, failure.is_none());
     }
@@ -289,9 +290,9 @@ impl OperationMetrics {
         }
     }
 
-    /// The fraction of completed and overdue operations that were answered within `max_latency` (ns), if
+    /// The fraction of completed and overdue operations that were answered within `max_latency`, if
     /// there are any.
-    pub(crate) fn share_within(&self, max_latency: u64, overdue_count: u64) -> Option<f64> {
+    pub(crate) fn share_within(&self, max_latency: Nanos, overdue_count: u64) -> Option<f64> {
         let total = self.latencies.all.count() + overdue_count;
         (total > 0).then(|| self.latencies.successes().count_within(max_latency) as f64 / total as f64)
     }
@@ -303,13 +304,21 @@ impl OperationMetrics {
 
     /// The cumulative latency distribution, as `(milliseconds, fraction answered)` points. It ends below 1 if
     /// some operations failed or are overdue.
-    pub(crate) fn latency_curve(&self, overdue_count: u64) -> Vec<(f64, f64)> {
+    pub(crate) fn latency_curve(&self, overdue_count: u64) -> Vec<LatencyPoint> {
         let answered_share = self.ok as f64 / (self.latencies.all.count() + overdue_count) as f64;
         let quantiles = (0..=99).map(|percent| f64::from(percent) / 100.0).chain([0.995, 0.999, 0.9999, 1.0]);
         let point =
-            |quantile| Some((self.latencies.successes().quantile(quantile)?, quantile * answered_share));
+            |quantile| Some(LatencyPoint { latency_ms: self.latencies.successes().quantile(quantile)?, share: quantile * answered_share });
         quantiles.filter_map(point).collect()
     }
+}
+
+/// One point of a cumulative latency distribution.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct LatencyPoint {
+    pub latency_ms: f64,
+    /// The share of operations that were answered by then.
+    pub share: f64,
 }
 
 #[cfg(test)]

@@ -13,6 +13,7 @@ pub(crate) mod stalls;
 pub(crate) mod write_outage;
 
 pub(crate) use last_second::LastSecond;
+pub use metrics::LatencyPoint;
 pub use latency::Latency;
 pub(crate) use latency::LatencyByOutcome;
 pub use metrics::bucket_width;

@@ -15,6 +15,8 @@ use netsplit_protocols::parts::client::is_manual;
 use netsplit_protocols::parts::names::Naming;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::Workload;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::RequestCount;
 use netsplit_sim::Simulation;
 use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, Outcome, Tally};
 use netsplit_sim::lists::Lists;
@@ -92,12 +94,12 @@ pub(crate) struct Recorder {
     pub process_owners: Vec<u32>,
     pub log: ChunkedList<LogRecord>,
     pub requests: RequestLog,
-    /// The timeline entries that had no effect, as `(event, entry index)`.
-    pub no_op_entries: Vec<(u64, u32)>,
+    /// The timeline entries that had no effect.
+    pub no_op_entries: Vec<NoOpEntry>,
     /// The engine's `first_blocked_times` at the frontier.
     pub first_blocked_times: Vec<u64>,
-    /// The time between two samples (ns).
-    pub sample_interval: u64,
+    /// The time between two samples.
+    pub sample_interval: Nanos,
     pub samples: Vec<Sample>,
     pub bands: BandLog,
     pub lifecycle: Vec<LifecycleEvent>,
@@ -154,11 +156,19 @@ impl MutableState {
     }
 }
 
+/// A timeline entry that had no effect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct NoOpEntry {
+    pub event: u64,
+    /// Its index in the timeline.
+    pub entry: u32,
+}
+
 /// Continues the metrics from a checkpoint during a replay, without recording anything else.
 pub(crate) struct OperationCounter {
     state: MutableState,
-    /// The time of the cursor (ns).
-    now: u64,
+    /// The time of the cursor.
+    now: Nanos,
     /// The requests that ended in the second up to `now`, since the checkpoint.
     pub last_second: Vec<EndedRequest>,
 }
@@ -170,14 +180,14 @@ impl OperationCounter {
 
     pub(crate) fn observe(&mut self, observation: &Observation, lists: &Lists) {
         match observation.kind {
-            ObservationKind::Invoke(operation, intended) => {
+            ObservationKind::Invoke { operation, due: intended } => {
                 self.state.begin(
                     observation.node.0,
                     OpenOperation { operation, invoked: observation.time, intended, history_entry: None },
                     lists,
                 );
             }
-            ObservationKind::Complete(number, outcome, attempts) => {
+            ObservationKind::Complete { number, outcome, attempts } => {
                 let completion =
                     Completion { event: observation.event, time: observation.time, outcome, attempts };
                 let mut log = |request: EndedRequest| {
@@ -231,21 +241,21 @@ impl Recorder {
         &self.state.metrics
     }
 
-    /// The time up to which no sample has shown a leader (ns). A leader may have been elected before the next sample.
-    pub(crate) fn leaderless_until(&self) -> u64 {
+    /// The time up to which no sample has shown a leader. A leader may have been elected before the next sample.
+    pub(crate) fn leaderless_until(&self) -> Nanos {
         self.state.leaderless_samples as u64 * self.sample_interval
     }
 
-    /// The workload's requests that are open at the frontier: the client, the start time (ns), and whether it is a write.
-    pub(crate) fn open_requests(&self, lists: &Lists) -> impl Iterator<Item = (u32, u64, bool)> {
+    /// The workload's requests that are open at the frontier: the client, the start time, and whether it is a write.
+    pub(crate) fn open_requests(&self, lists: &Lists) -> impl Iterator<Item = (u32, Nanos, bool)> {
         let all =
             self.state.open.iter().flat_map(|(client, open)| open.values().map(move |op| (*client, op)));
         all.filter(|(_, op)| op.operation.number < Operation::FIRST_BACKGROUND)
             .map(|(client, op)| (client, op.invoked, is_write(&op.operation, lists)))
     }
 
-    /// The samples taken after time `after`, up to and including time `until` (ns).
-    pub(crate) fn samples_between(&self, after: u64, until: u64) -> &[Sample] {
+    /// The samples taken after time `after`, up to and including time `until`.
+    pub(crate) fn samples_between(&self, after: Nanos, until: Nanos) -> &[Sample] {
         let end = self.samples.len().min((until / self.sample_interval) as usize);
         let start = end.min((after / self.sample_interval) as usize);
         &self.samples[start..end]
@@ -278,13 +288,13 @@ impl Recorder {
         (!ages.is_empty()).then(|| Box::new(LatencyHistogram::new(BUCKET_DIGITS).with(&ages)))
     }
 
-    /// The time at which the next sample is due (ns).
-    pub(crate) fn next_sample_time(&self) -> u64 {
+    /// The time at which the next sample is due.
+    pub(crate) fn next_sample_time(&self) -> Nanos {
         (self.samples.len() as u64 + 1).saturating_mul(self.sample_interval)
     }
 
-    /// The number of lost writes in the last sample up to `time` (ns), or 0 if the system has no such series.
-    pub(crate) fn lost_writes_at(&self, time: u64) -> u64 {
+    /// The number of lost writes in the last sample up to `time`, or 0 if the system has no such series.
+    pub(crate) fn lost_writes_at(&self, time: Nanos) -> u64 {
         let index = self.series.iter().position(|id| *id == LOST_WRITES_SERIES);
         index.and_then(|index| self.samples_between(0, time).last()?.values[index]).unwrap_or(0.0) as u64
     }
@@ -337,7 +347,7 @@ impl Recorder {
             endpoints,
             load: core.nodes.iter().map(|node| node.busy + node.queued).collect(),
             values: self.series.iter().map(series_value).collect(),
-            requests_served: partitioning.shares.iter().map(|share| (share.node, share.requests)).collect(),
+            requests_served: partitioning.shares.iter().map(|share| RequestCount { node: share.node, requests: share.requests }).collect(),
             awaits_operator: view.remedy.is_some(),
         });
         // The first sample is taken one interval into the run, so its bands are extended back to the start.
@@ -350,19 +360,19 @@ impl Recorder {
         let Observation { event, time, node, kind: what } = observation;
         let node = node.0;
         let log_event = match what {
-            ObservationKind::Invoke(operation, intended) => {
+            ObservationKind::Invoke { operation, due: intended } => {
                 let op = OpenOperation { operation, invoked: time, intended, history_entry: None };
                 self.record_invocation(node, op, event, lists, history);
                 None
             }
-            ObservationKind::Complete(number, outcome, attempts) => {
+            ObservationKind::Complete { number, outcome, attempts } => {
                 let completion = Completion { event, time, outcome, attempts };
                 self.record_completion(node, number, completion, lists, history)
             }
-            ObservationKind::Note(text, notable) => Some(LogEvent::Note(text, notable)),
-            ObservationKind::Fault(entry, started) => Some(LogEvent::Fault { entry, started }),
+            ObservationKind::Note { text, is_notable: notable } => Some(LogEvent::Note(text, notable)),
+            ObservationKind::Fault { entry, is_start: started } => Some(LogEvent::Fault { entry, started }),
             ObservationKind::NoEffect(entry) => {
-                self.no_op_entries.push((event, entry));
+                self.no_op_entries.push(NoOpEntry { event, entry });
                 Some(LogEvent::NoOp(entry))
             }
             ObservationKind::Started => {
@@ -379,7 +389,7 @@ impl Recorder {
                 });
                 None
             }
-            ObservationKind::Lost(receiver, kind) => Some(LogEvent::Lost { to: receiver.0, kind }),
+            ObservationKind::Lost { receiver, message_kind: kind } => Some(LogEvent::Lost { to: receiver.0, kind }),
             ObservationKind::Violation(violation) => {
                 let text = violation.text.clone();
                 // An invariant without a record would count as kept, so its first violation is exempt from the limit.
@@ -404,8 +414,8 @@ impl Recorder {
     pub(crate) fn log_nested(&mut self, NestedEntry { after, observation }: NestedEntry) {
         let Observation { event, time, node, kind: what } = observation;
         let kind = match what {
-            ObservationKind::Note(text, notable) => LogEvent::Note(text, notable),
-            ObservationKind::Lost(receiver, kind) => LogEvent::Lost { to: receiver.0, kind },
+            ObservationKind::Note { text, is_notable: notable } => LogEvent::Note(text, notable),
+            ObservationKind::Lost { receiver, message_kind: kind } => LogEvent::Lost { to: receiver.0, kind },
             _ => return,
         };
         self.append_to_log(LogRecord { event: after, source: event, time, node: node.0, kind });

@@ -1,10 +1,12 @@
 //! The record types that the recorder stores.
 
 use netsplit_checker::{self as checker};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::history::{Cause, Function, Operation, Outcome};
-use netsplit_sim::view::Text;
+use netsplit_sim::view::{RequestCount, Text};
 use netsplit_sim::watch::Violation;
 
+use crate::run::marks::EventMark;
 use crate::run::design::endpoints::EndpointSample;
 use crate::run::recording::latency::LatencyHistogram;
 
@@ -12,11 +14,11 @@ use crate::run::recording::latency::LatencyHistogram;
 #[derive(Clone, Debug)]
 pub(crate) struct OpenOperation {
     pub operation: Operation,
-    /// The time of the invocation (ns).
-    pub invoked: u64,
-    /// The time at which the workload wanted it to start (ns). It is earlier than `invoked` if the client was
+    /// The time of the invocation.
+    pub invoked: Nanos,
+    /// The time at which the workload wanted it to start. It is earlier than `invoked` if the client was
     /// busy.
-    pub intended: u64,
+    pub intended: Nanos,
     /// `None` if the operation is not recorded in the history.
     pub(super) history_entry: Option<HistoryEntry>,
 }
@@ -93,8 +95,8 @@ pub(crate) struct Sample {
     pub load: Vec<u32>,
     /// The value of each of the algorithm's series, in declaration order.
     pub values: Vec<Option<f64>>,
-    /// `(node, requests answered so far)` for each server that owns keys.
-    pub requests_served: Vec<(u32, u64)>,
+    /// The requests that each server that owns keys has answered so far.
+    pub requests_served: Vec<RequestCount>,
     /// Whether the system was waiting for an operator.
     pub awaits_operator: bool,
     /// The ages of the waiting requests that count in the bucket's latency. Set only in a bucket's last sample, and
@@ -110,6 +112,12 @@ pub(crate) struct ViolationRecord {
     pub event: u64,
     pub time: u64,
     pub violation: Violation,
+}
+
+impl ViolationRecord {
+ pub(crate) fn mark(&self) -> EventMark {
+ EventMark { event: self.event, time: self.time }
+}
 }
 
 /// A start or a crash of a node's process.

@@ -1,20 +1,22 @@
 //! Finds *stalls*: periods in which requests are waiting or failing, and none succeeds. Outages and the liveness check
 //! are both derived from them.
 
-/// If no request is pending for longer than this (ns), the clients have given up, which ends a stall.
-pub(crate) const MAX_RETRY_GAP: u64 = 1_000_000_000;
+use netsplit_sim::time::Nanos;
+
+/// If no request is pending for longer than this, the clients have given up, which ends a stall.
+pub(crate) const MAX_RETRY_GAP: Nanos = 1_000_000_000;
 /// A wait is unusually long if it exceeds both this multiple of the median latency and [`MIN_LONG_WAIT`].
 const LONG_WAIT_FACTOR: u64 = 4;
-/// 50 ms, in ns.
-const MIN_LONG_WAIT: u64 = 50_000_000;
+/// 50 ms.
+const MIN_LONG_WAIT: Nanos = 50_000_000;
 
-/// The time above which a wait is unusually long, given the median latency of successful requests (both in ns).
-pub(crate) fn long_wait_threshold(median: u64) -> u64 {
+/// The time above which a wait is unusually long, given the median latency of successful requests (both).
+pub(crate) fn long_wait_threshold(median: u64) -> Nanos {
     (median * LONG_WAIT_FACTOR).max(MIN_LONG_WAIT)
 }
 
-/// The start and the end of a stall (ns).
-pub(crate) type StallTimes = (u64, u64);
+/// The start and the end of a stall.
+pub(crate) type StallTimes = (Nanos, Nanos);
 
 /// Follows a sequence of requests, and reports each stall when it ends, however short it was.
 #[derive(Clone, Copy, Debug, Default)]

@@ -3,6 +3,7 @@
 //! A write outage is a [stall](super::stalls) of the writes in which one of them failed or waited unusually long. Time in
 //! which no client tries to write is not an outage.
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::history::{Cause, Function, Operation, Outcome, Step};
 use netsplit_sim::lists::Lists;
 use serde::Serialize;
@@ -10,10 +11,10 @@ use serde::Serialize;
 use crate::run::recording::latency::{BUCKET_DIGITS, LatencyHistogram};
 use crate::run::recording::stalls::{StallTimes, StallTracker, long_wait_threshold};
 
-/// A wait of more than this is unusually long whatever the median is, because a few writes give no useful median (ns).
-const MAX_USUAL_WAIT: u64 = 1_000_000_000;
-/// Failed writes that are at most this far apart, with no success between them, belong to one outage (ns).
-const MAX_FAILURE_GAP: u64 = 10_000_000_000;
+/// A wait of more than this is unusually long whatever the median is, because a few writes give no useful median.
+const MAX_USUAL_WAIT: Nanos = 1_000_000_000;
+/// Failed writes that are at most this far apart, with no success between them, belong to one outage.
+const MAX_FAILURE_GAP: Nanos = 10_000_000_000;
 
 /// The longest period in which writes failed or waited, and none succeeded.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
@@ -21,9 +22,9 @@ pub struct WriteOutage {
     /// The length in milliseconds, or 0 if there was no outage.
     #[serde(rename = "longest_write_outage_ms")]
     pub ms: f64,
-    /// The start time (ns).
+    /// The start time.
     #[serde(rename = "longest_write_outage_from_ns")]
-    pub from_ns: u64,
+    pub from_ns: Nanos,
     /// Whether no write has succeeded since.
     #[serde(rename = "longest_write_outage_ongoing")]
     pub ongoing: bool,
@@ -45,8 +46,8 @@ fn length((from, to): StallTimes) -> u64 {
 /// Tracks the stalls of the workload's writes.
 #[derive(Clone, Debug)]
 pub(crate) struct WriteOutages {
-    /// Time before this is part of no outage (ns).
-    warm_up: u64,
+    /// Time before this is part of no outage.
+    warm_up: Nanos,
     stalls: StallTracker,
     /// Whether a write has failed during the current stall.
     has_failure: bool,

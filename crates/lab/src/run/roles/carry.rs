@@ -21,7 +21,7 @@ pub fn with_algorithm(original: &Scenario, id: &str) -> Scenario {
     algorithm.pattern.id.clone_into(&mut system.pattern);
     // The count is kept even if it was a default, because the other algorithm's default may differ.
     let old_count = catalog().algorithm(&old.pattern, &old.algorithm).map(|it| it.node_count(original));
-    system.nodes = old_count.map(|count| count.clamp(algorithm.nodes.0, algorithm.nodes.1));
+    system.nodes = old_count.map(|count| count.clamp(algorithm.nodes.min, algorithm.nodes.max));
     // In another pattern, a setting with the same id means something else.
     let declared = catalog().algorithm(&old.pattern, id).map_or(&[][..], |it| &it.params);
     for params in system.overrides.values_mut().chain([&mut system.params]) {

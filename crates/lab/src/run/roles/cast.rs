@@ -2,6 +2,7 @@
 
 use netsplit_scenario::names::split_node;
 use netsplit_scenario::{Duration, Fault, LEADER, Scenario, Target};
+use netsplit_sim::view::RequestCount;
 use netsplit_sim::fault::FaultType;
 
 use super::{join_largest_side, servers_and_helpers, walk};
@@ -24,9 +25,9 @@ pub(crate) struct Cast {
 }
 
 /// The number of requests that each server has received so far, by node. Empty if the system does not say.
-pub(crate) fn request_counts(run: &Experiment) -> Vec<(u32, u64)> {
+pub(crate) fn request_counts(run: &Experiment) -> Vec<RequestCount> {
     let view = run.simulation.overview();
-    view.partitioning.shares.iter().map(|it| (it.node, it.requests)).chain(view.routed_requests).collect()
+    view.partitioning.shares.iter().map(|it| RequestCount { node: it.node, requests: it.requests }).chain(view.routed_requests).collect()
 }
 
 impl Cast {
@@ -44,8 +45,8 @@ impl Cast {
         netsplit_sim::small::sort_by_key(&mut cast.candidates, |name| {
             u64::from(down.iter().any(|(meta, _)| meta.name == *name))
         });
-        let busiest = request_counts(run).into_iter().rev().max_by_key(|(_, count)| *count);
-        Self { leader, busiest: busiest.map(|(node, _)| run.node_name(node)), ..cast }
+        let busiest = request_counts(run).into_iter().rev().max_by_key(|count| count.requests);
+        Self { leader, busiest: busiest.map(|RequestCount { node, .. }| run.node_name(node)), ..cast }
     }
 
     /// The node that `leader` stands for. Without a leader, a running server stands in.

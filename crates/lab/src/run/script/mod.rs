@@ -7,17 +7,18 @@ mod whole;
 
 pub(crate) use netsplit_protocols::parts::capabilities::script::Session;
 pub use netsplit_protocols::parts::capabilities::script::Status;
-use netsplit_protocols::parts::capabilities::script::{Execution, Script};
+use netsplit_protocols::parts::capabilities::script::{ScriptError, Execution, Script};
 
 use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_scenario::{Action, Duration, Params, Problem, ProblemMessage, Problems, Scenario, limits};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::{ActionParam, ActionParamKind};
 use netsplit_sim::small;
 use netsplit_sim::view::Text;
 
 pub(crate) use self::report::statement_reports;
-pub use self::report::{StatementReport, key_choices};
-pub use self::whole::{MAX_TEXT_BYTES, scenario_for};
+pub use self::report::{KeyChoice, StatementReport, key_choices};
+pub use self::whole::{ScriptScenario, MAX_TEXT_BYTES, scenario_for};
 use crate::catalog::declarations::capabilities_of;
 use crate::catalog::params::resolve_settings;
 use crate::i18n::text::{render_text, translate};
@@ -62,8 +63,8 @@ impl ScriptFormat {
         action.kind == self.script.statement_action() || self.script.is_setup_action(&action.kind)
     }
 
-    /// Returns the statements with their times (ns), in chronological order.
-    pub fn statements(self, scenario: &Scenario) -> Vec<(u64, Statement)> {
+    /// Returns the statements with their times, in chronological order.
+    pub fn statements(self, scenario: &Scenario) -> Vec<(Nanos, Statement)> {
         let read = |action: &Action| {
             (
                 action.at.0,
@@ -77,8 +78,8 @@ impl ScriptFormat {
     }
 
     /// Replaces the statements, and ends the run one interval after its last entry. The first statements get the
-    /// ascending `times` (ns), and each further one follows after an interval.
-    pub fn set_statements(self, scenario: &mut Scenario, statements: &[Statement], times: &[u64]) {
+    /// ascending `times`, and each further one follows after an interval.
+    pub fn set_statements(self, scenario: &mut Scenario, statements: &[Statement], times: &[Nanos]) {
         let (kind, interval) = (self.script.statement_action(), self.script.interval());
         scenario.actions.retain(|action| action.kind != kind);
         let mut at = 0;
@@ -148,8 +149,8 @@ impl ScriptFormat {
     /// Checks what depends on the rest of the script, such as the names that a statement uses.
     ///
     /// # Errors
-    /// Returns the index of the first action that cannot run, and the reason in the active language.
-    pub fn check_together(self, scenario: &Scenario) -> Result<(), (usize, String)> {
+    /// Returns the first action that cannot run.
+    pub fn check_together(self, scenario: &Scenario) -> Result<(), InvalidAction> {
         let (system, actions) = (&scenario.system, &scenario.actions);
         let Some(algorithm) = registry::find(&system.pattern, &system.algorithm) else { return Ok(()) };
         let settings = resolve_settings(algorithm.params, &[&system.params]);
@@ -168,7 +169,7 @@ impl ScriptFormat {
             let texts: Vec<&str> = statements.iter().map(|index| self.text(&actions[*index])).collect();
             let checked = self.script.check_together(&settings, setup, &texts);
             checked
-                .map_err(|(index, reason)| (index.map_or(part[0], |it| statements[it]), render(&reason)))?;
+                .map_err(|ScriptError { statement: index, message: reason }| InvalidAction { index: index.map_or(part[0], |it| statements[it]), reason: render(&reason) })?;
         }
         Ok(())
     }
@@ -193,6 +194,14 @@ impl ScriptFormat {
         let params = Params::from_iter([(self.param_id(kind).to_owned(), text.into())]);
         Action { at: Duration::ZERO, kind: kind.to_owned(), node: None, params }
     }
+}
+
+/// An action of a script that cannot run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct InvalidAction {
+    /// Its index in the scenario's actions.
+    pub index: usize,
+    pub reason: String,
 }
 
 fn render(text: &Text) -> String {
@@ -276,7 +285,7 @@ pub(super) fn check(scenario: &Scenario) -> Result<(), Problems> {
         };
         let mut refusals: Vec<(usize, String)> = own.filter_map(check).collect();
         if refusals.is_empty()
-            && let Err((index, reason)) = format.check_together(timeline)
+            && let Err(InvalidAction { index, reason }) = format.check_together(timeline)
         {
             // An action that a branch inherits is reported with its parent.
             refusals

@@ -36,11 +36,18 @@ pub struct StatementReport {
     pub result: String,
 }
 
-/// Returns the id and the chosen option of each key setting that is a choice.
-pub fn key_choices(experiment: &Experiment) -> impl Iterator<Item = (&'static str, &'static str)> {
+/// The option that a setting has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct KeyChoice {
+    pub setting: &'static str,
+    pub option: &'static str,
+}
+
+/// Returns each key setting that is a choice.
+pub fn key_choices(experiment: &Experiment) -> impl Iterator<Item = KeyChoice> {
     experiment.capabilities.key_settings.split(' ').filter_map(|id| {
         match experiment.instance().settings().get(id)? {
-            declare::Value::Choice(option) => Some((id, *option)),
+            declare::Value::Choice(option) => Some(KeyChoice { setting: id, option: *option }),
             _ => None,
         }
     })

@@ -1,9 +1,11 @@
 //! Turns a text that is a whole script into a scenario's actions.
 
+use netsplit_protocols::parts::capabilities::script::SessionStatement;
 use netsplit_protocols::registry;
 use netsplit_scenario::{Action, Scenario};
 
 use super::{ScriptFormat, Statement, render};
+use crate::run::script::InvalidAction;
 use crate::catalog::defaults::default_scenario;
 use crate::i18n::text::translate;
 
@@ -37,7 +39,7 @@ impl ScriptFormat {
         // The faults and the later changes of data were timed for the previous script.
         scenario.faults.clear();
         scenario.actions.retain(|action| self.is_setup(action));
-        let statements = whole.statements.into_iter().map(|(node, text)| Statement::new(node, text));
+        let statements = whole.statements.into_iter().map(|SessionStatement { session: node, text }| Statement::new(node, text));
         self.set_statements(scenario, &statements.collect::<Vec<_>>(), &[]);
         let blame = |action: &Action, reason: String| {
             let start: String = self.text(action).chars().take(MAX_QUOTED_CHARS).collect();
@@ -52,21 +54,29 @@ impl ScriptFormat {
         for action in &scenario.actions {
             self.check(&action.kind, self.text(action)).map_err(|reason| blame(action, reason))?;
         }
-        self.check_together(scenario).map_err(|(index, reason)| blame(&scenario.actions[index], reason))?;
+        self.check_together(scenario).map_err(|InvalidAction { index, reason }| blame(&scenario.actions[index], reason))?;
         Ok(Some(whole.remarks.iter().map(render).collect()))
     }
 }
 
-/// Returns a scenario of the first system that reads `text` as a whole script, and the remarks on how it was read.
+/// A scenario that was made from a script.
+#[derive(Clone, Debug)]
+pub struct ScriptScenario {
+    pub scenario: Scenario,
+    /// Remarks on how the script was read.
+    pub remarks: Vec<String>,
+}
+
+/// Returns a scenario of the first system that reads `text` as a whole script.
 ///
 /// # Errors
 /// Returns the reason, in the active language, why the script cannot run.
-pub fn scenario_for(text: &str) -> Result<(Scenario, Vec<String>), String> {
+pub fn scenario_for(text: &str) -> Result<ScriptScenario, String> {
     for entry in registry::index().filter(|it| registry::capabilities(it.pattern, it.id).script.is_some()) {
         let mut scenario = default_scenario(entry.pattern, entry.id);
         let Some(format) = ScriptFormat::of(&scenario) else { continue };
         if let Some(remarks) = format.read_whole(&mut scenario, text)? {
-            return Ok((scenario, remarks));
+            return Ok(ScriptScenario { scenario, remarks });
         }
     }
     Err(translate("script-not-whole", &[]))

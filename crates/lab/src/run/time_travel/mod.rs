@@ -9,6 +9,7 @@ pub(crate) mod snapshots;
 mod step_log;
 mod waypoints;
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::Simulation;
 
 use crate::run::recording::recorder::Checkpoint;
@@ -21,8 +22,8 @@ use waypoints::Waypoints;
 pub(crate) struct Position {
     /// The number of events processed.
     pub events: u64,
-    /// The simulated time (ns).
-    pub now: u64,
+    /// The simulated time.
+    pub now: Nanos,
 }
 
 impl Position {

@@ -50,7 +50,7 @@ impl StepLog {
         records.reverse();
         records.dedup_by_key(|record| record.event);
         let records = records.as_slice().into();
-        let is_kept = |observation: &&Observation| !matches!(observation.kind, ObservationKind::Lost(..));
+        let is_kept = |observation: &&Observation| !matches!(observation.kind, ObservationKind::Lost { .. });
         let observations = observations.iter().filter(is_kept).cloned().collect();
         if self.0.len() == MAX_STEPS {
             self.0.pop_front();

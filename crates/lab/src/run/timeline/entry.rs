@@ -1,6 +1,7 @@
 //! The entries of a timeline, and how each is scheduled in the simulation.
 
 use netsplit_scenario::Fault;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::Simulation;
 use netsplit_sim::composite::WHOLE_MEMBER;
 use netsplit_sim::fault;
@@ -34,8 +35,8 @@ pub(crate) enum EntryKind {
 /// A fault or action that happens at a fixed time.
 #[derive(Clone, Debug)]
 pub(crate) struct Entry {
-    /// The time (ns).
-    pub at: u64,
+    /// The time.
+    pub at: Nanos,
     pub origin: Origin,
     pub kind: EntryKind,
 }
@@ -72,12 +73,12 @@ impl Entry {
     }
 }
 
-/// Points an action at the nested instance, or at its leader, that `name` stands for at `time` (ns).
+/// Points an action at the nested instance, or at its leader, that `name` stands for at `time`.
 fn address_part(
     experiment: &Experiment,
     simulation: &dyn Simulation,
     name: &str,
-    time: u64,
+    time: Nanos,
     action: &mut node::Action,
 ) {
     let nested = experiment.nested_instances();

@@ -3,11 +3,13 @@
 //! A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
 use netsplit_scenario::{Fault, Scenario, Target};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::small::Map;
 use serde::{Deserialize, Serialize};
 
+use crate::run::recording::recorder::NoOpEntry;
 use crate::catalog::ids::FaultType;
 use crate::catalog::no_op_faults::no_op_reason;
 use crate::i18n::{labels, nodes, text};
@@ -30,14 +32,17 @@ pub struct FaultBlock {
     /// The end of that description, which names the target. It is empty if there is none.
     #[serde(skip)]
     pub target: String,
+    /// The names of the nodes that the target lists, with a leader's in place of its role.
+    #[serde(skip)]
+    pub nodes: Vec<String>,
     /// Whether it crashes the whole machine, not only the process.
     #[serde(skip)]
     pub cuts_power: bool,
-    /// The start time (ns).
-    pub from: u64,
-    /// The end time (ns). It equals `from` for an instantaneous fault, and the run's end for one that is
+    /// The start time.
+    pub from: Nanos,
+    /// The end time. It equals `from` for an instantaneous fault, and the run's end for one that is
     /// never healed. A crash or a pause ends when the last of its nodes is restarted.
-    pub to: u64,
+    pub to: Nanos,
     /// Whether the fault does nothing, because it found no target or does not apply to this system.
     pub no_effect: bool,
 }
@@ -85,7 +90,7 @@ fn fault_blocks(experiment: &Experiment, spans: &[FaultSpan]) -> Vec<FaultBlock>
         let (label, target) = (fault_label(&resolved), target_label(&resolved.target));
         let mut no_op_entries = experiment.recorder.no_op_entries.iter();
         let found_no_target = no_op_entries
-            .any(|(_, entry)| experiment.timeline.origin(*entry) == Some(origin))
+            .any(|NoOpEntry { entry, .. }| experiment.timeline.origin(*entry) == Some(origin))
             && !stopping_span.is_some_and(|span| pauses_later(experiment, span));
         let no_effect = found_no_target
             || (no_op_reason(scenario, &fault.kind).is_some() && !spares_main_instance(experiment, fault));
@@ -94,6 +99,7 @@ fn fault_blocks(experiment: &Experiment, spans: &[FaultSpan]) -> Vec<FaultBlock>
             kind: fault.kind.clone(),
             label,
             target,
+nodes: names_mut(&mut resolved.target.clone()).into_iter().map(|name| name.clone()).collect(),
             cuts_power: cuts_power(fault),
             from,
             to,

@@ -14,7 +14,7 @@ use crate::run::instance::Instance;
 use crate::run::setup::part_name;
 use crate::run::timeline::entry::{Entry, EntryKind, Origin};
 use crate::run::timeline::faults::names_mut;
-use crate::run::timeline::resolve;
+use crate::run::timeline::{LeaderHit, resolve};
 
 /// The key whose leader is targeted if each partition has its own. It is the workload's most popular key.
 const LEADER_KEY: &str = "k0";
@@ -163,8 +163,8 @@ pub(crate) fn engine_fault(
 /// leader.
 pub(crate) fn with_leader_resolved(experiment: &Experiment, fault: &Fault, origin: Origin) -> Fault {
     let mut hits = experiment.timeline.leader_hits.iter();
-    let hit = hits.find(|(index, _)| experiment.timeline.origin(*index as u32) == Some(origin));
-    hit.and_then(|(index, _)| substitute_leaders(experiment, fault, &experiment.timeline.leaders_hit(*index)))
+    let hit = hits.find(|LeaderHit { entry: index, .. }| experiment.timeline.origin(*index as u32) == Some(origin));
+    hit.and_then(|LeaderHit { entry: index, .. }| substitute_leaders(experiment, fault, &experiment.timeline.leaders_hit(*index)))
         .unwrap_or_else(|| fault.clone())
 }
 

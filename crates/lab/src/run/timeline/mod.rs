@@ -15,6 +15,7 @@ pub(crate) mod recovery;
 pub(crate) mod resolve;
 pub(crate) mod spans;
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 
 use entry::{Entry, EntryKind, Origin};
@@ -27,8 +28,8 @@ pub(crate) struct Timeline {
     pub entries: Vec<Entry>,
     /// The number of entries that have been scheduled in the simulation at the cursor.
     pub scheduled: usize,
-    /// The nodes that the faults on a leader have hit up to the frontier, as (entry index, node).
-    pub leader_hits: Vec<(usize, NodeId)>,
+    /// The nodes that the faults on a leader have hit up to the frontier.
+    pub leader_hits: Vec<LeaderHit>,
     /// The names of the servers that exist from the start. Chaos entries pick their targets among them.
     pub servers: Vec<String>,
 }
@@ -45,8 +46,8 @@ impl Timeline {
         self.entries = resolve_entries(resolver, &self.servers);
     }
 
-    /// The time of the first entry that has not been scheduled yet (ns).
-    pub(super) fn next_time(&self) -> Option<u64> {
+    /// The time of the first entry that has not been scheduled yet.
+    pub(super) fn next_time(&self) -> Option<Nanos> {
         self.entries.get(self.scheduled).map(|entry| entry.at)
     }
 
@@ -54,7 +55,7 @@ impl Timeline {
     pub(super) fn mark_scheduled(&mut self, leaders: &[NodeId]) {
         // After a rewind, the entry is scheduled again, but its hits are already recorded.
         if self.leaders_hit(self.scheduled).is_empty() {
-            self.leader_hits.extend(leaders.iter().map(|leader| (self.scheduled, *leader)));
+            self.leader_hits.extend(leaders.iter().map(|leader| LeaderHit { entry: self.scheduled, node: *leader }));
         }
         self.scheduled += 1;
     }
@@ -62,13 +63,13 @@ impl Timeline {
     /// Forgets the leaders hit by entries that are no longer scheduled, because a changed run may elect
     /// others.
     pub(super) fn forget_unscheduled_hits(&mut self) {
-        self.leader_hits.retain(|(entry, _)| *entry < self.scheduled);
+        self.leader_hits.retain(|LeaderHit { entry, .. }| *entry < self.scheduled);
     }
 
     /// The leaders that the entry with this index hit, once the run has reached it. Only in a design can there be
     /// more than one.
     fn leaders_hit(&self, entry: usize) -> Vec<NodeId> {
-        self.leader_hits.iter().filter(|(hit, _)| *hit == entry).map(|(_, node)| *node).collect()
+        self.leader_hits.iter().filter(|LeaderHit { entry: hit, .. }| *hit == entry).map(|LeaderHit { node, .. }| *node).collect()
     }
 
     /// The number of faults so far that targeted a leader while there was none.
@@ -91,4 +92,12 @@ impl Timeline {
     pub(crate) fn origin(&self, entry: u32) -> Option<Origin> {
         self.entries.get(entry as usize).map(|entry| entry.origin)
     }
+}
+
+/// The node that a fault on the leader has hit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct LeaderHit {
+    /// The fault's index in the timeline.
+    pub entry: usize,
+    pub node: NodeId,
 }

@@ -9,15 +9,15 @@ use netsplit_sim::time::Nanos;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::spans::FaultSpan;
 
-/// The minimum time that a system is given to start up, or to recover after a fault (ns).
-pub(crate) const MIN_RECOVERY_TIME: u64 = 10_000_000_000;
+/// The minimum time that a system is given to start up, or to recover after a fault.
+pub(crate) const MIN_RECOVERY_TIME: Nanos = 10_000_000_000;
 
 pub(crate) fn fault_model(experiment: &Experiment) -> &'static FaultModel {
     registry::fault_model(experiment.instance().algorithm())
 }
 
-/// The system's failure detection timeout (ns), if it has one.
-pub(crate) fn assumed_timeout(experiment: &Experiment) -> Option<u64> {
+/// The system's failure detection timeout, if it has one.
+pub(crate) fn assumed_timeout(experiment: &Experiment) -> Option<Nanos> {
     failure_timeout(fault_model(experiment), experiment.instance().settings())
 }
 
@@ -26,9 +26,9 @@ fn failure_timeout(model: &FaultModel, settings: &Settings) -> Option<Nanos> {
     model.failure_timeout.iter().map(|id| settings.duration(id)).find(|timeout| *timeout > 0)
 }
 
-/// The longest duration that recovery may have to wait for (ns). The clients' timeout counts too, because a client waits
+/// The longest duration that recovery may have to wait for. The clients' timeout counts too, because a client waits
 /// that long before it tries another server.
-pub(crate) fn longest_timer(experiment: &Experiment) -> u64 {
+pub(crate) fn longest_timer(experiment: &Experiment) -> Nanos {
     let model = fault_model(experiment);
     let longest = largest_on_any_node(experiment, &|settings| {
         let timers = model.timers.iter().map(|id| settings.duration(id));
@@ -43,11 +43,11 @@ pub(crate) fn largest_on_any_node(experiment: &Experiment, duration: &dyn Fn(&Se
     instance.node_settings.iter().map(duration).fold(duration(instance.settings()), Nanos::max)
 }
 
-/// The time that the system is given to recover from any fault (ns).
+/// The time that the system is given to recover from any fault.
 ///
 /// It covers at least three timeouts, because detecting a failure takes one, and starting an election can
 /// take another.
-pub(crate) fn recovery_time(experiment: &Experiment) -> u64 {
+pub(crate) fn recovery_time(experiment: &Experiment) -> Nanos {
     // A process that exited just before the fault ended is down until its supervisor restarts it.
     MIN_RECOVERY_TIME
         .max(longest_timer(experiment).saturating_mul(3))
@@ -55,19 +55,19 @@ pub(crate) fn recovery_time(experiment: &Experiment) -> u64 {
         .saturating_add(experiment.simulation.core().longest_supervisor_delay())
 }
 
-/// The [`recovery_time`], plus the most that a fault on particular nodes adds to it (ns).
-pub(crate) fn longest_recovery_time(experiment: &Experiment) -> u64 {
+/// The [`recovery_time`], plus the most that a fault on particular nodes adds to it.
+pub(crate) fn longest_recovery_time(experiment: &Experiment) -> Nanos {
     let dependencies = fault_model(experiment).dependencies.iter();
     let extras = dependencies.map(|dependency| largest_on_any_node(experiment, &dependency.extra_recovery));
     recovery_time(experiment).saturating_add(extras.max().unwrap_or(0))
 }
 
-/// How long a fault's own effects can outlast it (ns). Delayed or queued messages are still on their way, a timestamp from a
+/// How long a fault's own effects can outlast it. Delayed or queued messages are still on their way, a timestamp from a
 /// wrong clock is still in the future, or a client is still backing off.
-pub(crate) fn aftermath(experiment: &Experiment, span: &FaultSpan) -> u64 {
+pub(crate) fn aftermath(experiment: &Experiment, span: &FaultSpan) -> Nanos {
     let length = span.end - span.fault.at;
     let effect = match span.fault.kind {
-        FaultKind::DelayMessage(delay) | FaultKind::Latency(delay) | FaultKind::Reorder(_, delay) => delay,
+        FaultKind::DelayMessage(delay) | FaultKind::Latency(delay) | FaultKind::Reorder { delay, .. } => delay,
         FaultKind::Bandwidth(_) => experiment.simulation.core().links_drained_at().saturating_sub(span.end),
         FaultKind::ClockOffset(error) | FaultKind::ClockJump(error) => error.unsigned_abs(),
         FaultKind::ClockDrift(ppm) => (length as f64 * ppm.abs() / 1e6) as u64,

@@ -2,10 +2,12 @@
 //!
 //! A fault lasts for its duration, except that a `restart` ends the crashes and pauses of its nodes early.
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::core::Core;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
 use netsplit_sim::{NodeId, node};
 
+use crate::run::recording::recorder::NoOpEntry;
 use crate::run::experiment::Experiment;
 use crate::run::numbering::whole_core;
 use crate::run::timeline::entry::{EntryKind, Origin};
@@ -19,10 +21,10 @@ pub(crate) struct FaultSpan {
     /// The [`FaultBlock::index`](super::FaultBlock::index).
     pub index: usize,
     pub fault: Fault,
-    /// The time (ns) at which it has ended on all of its nodes. For an instant fault, this is its start.
-    pub end: u64,
-    /// For a crash or a pause, its nodes in ascending order, each with the time (ns) at which it ends there.
-    pub node_ends: Vec<(NodeId, u64)>,
+    /// The time at which it has ended on all of its nodes. For an instant fault, this is its start.
+    pub end: Nanos,
+    /// For a crash or a pause, its nodes in ascending order, each with the time at which it ends there.
+    pub node_ends: Vec<(NodeId, Nanos)>,
 }
 
 impl FaultSpan {
@@ -34,8 +36,8 @@ impl FaultSpan {
         Self { index, fault, end, node_ends: nodes.into_iter().map(|node| (node, end)).collect() }
     }
 
-    /// The time (ns) at which the fault ends on one of its nodes.
-    pub(crate) fn end_on(&self, node: NodeId) -> u64 {
+    /// The time at which the fault ends on one of its nodes.
+    pub(crate) fn end_on(&self, node: NodeId) -> Nanos {
         self.position(node).map_or(self.end, |position| self.node_ends[position].1)
     }
 
@@ -90,13 +92,13 @@ pub(crate) fn fault_spans(experiment: &Experiment) -> Vec<FaultSpan> {
     spans
 }
 
-/// The operator actions with their times (ns), except those that had no effect.
-pub(crate) fn effective_actions(experiment: &Experiment) -> impl Iterator<Item = (u64, &node::Action)> {
+/// The operator actions with their times, except those that had no effect.
+pub(crate) fn effective_actions(experiment: &Experiment) -> impl Iterator<Item = (Nanos, &node::Action)> {
     (0u32..).zip(&experiment.timeline.entries).filter_map(|(index, entry)| {
         let (Origin::Action(_), EntryKind::Action(action)) = (entry.origin, &entry.kind) else {
             return None;
         };
-        let had_effect = experiment.recorder.no_op_entries.iter().all(|(_, no_op)| *no_op != index);
+        let had_effect = experiment.recorder.no_op_entries.iter().all(|NoOpEntry { entry: no_op, .. }| *no_op != index);
         had_effect.then_some((entry.at, action))
     })
 }

@@ -9,6 +9,7 @@ mod vocabulary;
 use netsplit_scenario::validate::nearest;
 use netsplit_scenario::{BreakpointSpec, Scenario};
 
+use crate::i18n::labeled::Labeled;
 use crate::catalog::declarations::message_labels;
 use crate::check::warnings::Diagnostics;
 use crate::i18n::text;
@@ -134,7 +135,7 @@ fn find_suspect<'a>(experiment: &Experiment, condition: &'a BreakpointSpec) -> O
 
 /// The common metrics, the series of all instances, and any other values that the system reports at the cursor.
 fn metric_names(experiment: &Experiment) -> Vec<String> {
-    let declared = metric_choices(experiment).into_iter().map(|(id, _)| id);
+    let declared = metric_choices(experiment).into_iter().map(|Labeled { value: id, .. }| id);
     let reported = experiment.simulation.overview().values.into_iter().map(|(id, _)| id);
     let mut names: Vec<String> = declared.chain(reported.map(str::to_owned)).collect();
     names.sort_unstable();

@@ -3,6 +3,7 @@
 use netsplit_protocols::parts::names::Naming;
 use netsplit_protocols::registry;
 
+use crate::present::frame::FactFrame;
 use crate::i18n::text;
 use crate::run::design::algorithm_at;
 use crate::run::experiment::Experiment;
@@ -93,7 +94,7 @@ mod tests {
                     let name = experiment.node_name(node);
                     let vocabulary = Vocabulary::new(&experiment, &name);
                     let system = algorithm_at(&experiment, &name).id;
-                    for (fact, value) in fact_choices(&experiment, node) {
+                    for FactFrame { label: fact, value } in fact_choices(&experiment, node) {
                         if !vocabulary.facts.contains(&fact) {
                             undeclared.insert(format!("{system}: the fact {fact:?}"));
                         }

@@ -1,10 +1,11 @@
 //! A step before it is presented, and the helpers that put sentences together.
 
 use netsplit_protocols::parts::narration::ReasonKind;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
+use crate::run::marks::Period;
 use crate::check::explain::registers::truncate_duration;
-use crate::check::period::Period;
 use crate::i18n::numbers::format_duration;
 use crate::i18n::text::translate;
 use crate::present::narration::SettingName;
@@ -34,8 +35,8 @@ pub(crate) enum Topic {
 /// Everything that the steps, the diagram and the story need to know about one step.
 #[derive(Clone)]
 pub(crate) struct Draft {
-    /// The time at which the stage shows the step (ns).
-    pub at: u64,
+    /// The time at which the stage shows the step.
+    pub at: Nanos,
     pub topic: Topic,
     /// The caption. It may contain one [`LEAD_END`].
     pub sentence: String,

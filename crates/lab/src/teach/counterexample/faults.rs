@@ -3,12 +3,14 @@
 use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::{Algorithm, Hues, Leader, fault_model};
 use netsplit_scenario::Action;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
 use netsplit_sim::view::Detail;
 
+use crate::run::marks::Period;
+use crate::run::recording::recorder::NoOpEntry;
 use crate::catalog::declarations::capabilities_of;
-use crate::check::period::Period;
 use crate::i18n::labels;
 use crate::i18n::numbers::{decimal_separator, format_count, format_decimal};
 use crate::i18n::text::lookup;
@@ -51,9 +53,9 @@ enum Disturbance {
 }
 
 impl Disturbances {
-    /// Describes those that begin no later than `violation_time` (ns), except the `irrelevant` ones. The experiment
+    /// Describes those that begin no later than `violation_time`, except the `irrelevant` ones. The experiment
     /// must have reached that time. This moves its cursor.
-    pub(crate) fn until(experiment: &mut Experiment, violation_time: u64, irrelevant: &[Origin]) -> Self {
+    pub(crate) fn until(experiment: &mut Experiment, violation_time: Nanos, irrelevant: &[Origin]) -> Self {
         let mut all: Vec<(u64, Disturbance)> = Vec::new();
         for (at, origin, disturbance) in effective_disturbances(experiment) {
             // A restart matters only if the fault that it ends does.
@@ -128,7 +130,7 @@ fn effective_disturbances(experiment: &Experiment) -> Vec<(u64, Origin, Disturba
                 if matches!(disturbances.last(), Some((.., Disturbance::Action(last))) if *last == position) {
                     continue;
                 }
-                if !experiment.recorder.no_op_entries.iter().any(|(_, no_op)| *no_op == index) {
+                if !experiment.recorder.no_op_entries.iter().any(|NoOpEntry { entry: no_op, .. }| *no_op == index) {
                     disturbances.push((entry.at, entry.origin, Disturbance::Action(position)));
                 }
                 continue;
@@ -321,11 +323,11 @@ fn kind_message(kind: &FaultKind) -> (&'static str, Args) {
         FaultKind::Flap(period) => ("flap", vec![time(period)]),
         FaultKind::Loss(share) => ("loss", vec![percent(share)]),
         FaultKind::Duplicate(share) => ("duplicate", vec![percent(share)]),
-        FaultKind::Reorder(share, by) => ("reorder", vec![percent(share), time(by)]),
+        FaultKind::Reorder { probability: share, delay: by } => ("reorder", vec![percent(share), time(by)]),
         FaultKind::Latency(added) => ("latency", vec![time(added)]),
         FaultKind::Bandwidth(limit) => ("bandwidth", vec![("limit", format_count(limit))]),
         FaultKind::TrafficSpike(by) => ("traffic-spike", vec![factor(by)]),
-        FaultKind::HotKey(key, share) => ("hot-key", vec![("key", names::format_key(key)), percent(share)]),
+        FaultKind::HotKey { key, fraction: share } => ("hot-key", vec![("key", names::format_key(key)), percent(share)]),
         FaultKind::DropMessage => ("drop-message", vec![]),
         FaultKind::DelayMessage(by) => ("delay-message", vec![time(by)]),
         FaultKind::DuplicateMessage(after) => ("duplicate-message", vec![time(after)]),

@@ -3,6 +3,7 @@
 use netsplit_protocols::parts::narration::ReasonKind;
 use netsplit_sim::small;
 
+use crate::i18n::labeled::Labeled;
 use crate::present::charts::Band;
 use crate::run::experiment::Experiment;
 use crate::teach::counterexample::draft::{Draft, Topic, phrase};
@@ -47,8 +48,8 @@ pub(super) fn build(experiment: &Experiment, drafts: &[Draft], promise: &str) ->
 
 fn leader_lane(experiment: &Experiment, drafts: &[Draft], promise: &str) -> Option<Lane> {
     let mut lanes =
-        experiment.instance().lanes().into_iter().filter(|(id, _)| LEADER_LANES.contains(&id.as_str()));
-    let (id, title) = if LOCK_PROMISES.contains(&promise) { lanes.next_back() } else { lanes.next() }?;
+        experiment.instance().lanes().into_iter().filter(|Labeled { value: id, .. }| LEADER_LANES.contains(&id.as_str()));
+    let Labeled { value: id, label: title } = if LOCK_PROMISES.contains(&promise) { lanes.next_back() } else { lanes.next() }?;
     // Bands are sampled, so each begins up to one interval late.
     let interval = experiment.recorder.sample_interval;
     let (first, last) = (drafts.first()?.period.from, drafts.last()?.at);

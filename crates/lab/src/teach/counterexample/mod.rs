@@ -21,6 +21,7 @@ mod story;
 pub(super) mod violation;
 
 use netsplit_scenario::{Problem, ProblemMessage, Problems, Scenario};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
 use serde::{Deserialize, Serialize};
 
@@ -36,7 +37,7 @@ use violation::Violation;
 /// The topic that marks a scenario as a [`Counterexample::story`].
 pub const STORY_TOPIC: &str = "counterexample";
 
-/// The explanation of a run that violates a guarantee. All times are in ns.
+/// The explanation of a run that violates a guarantee.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Counterexample {
     /// A summary, such as "Two faults are enough to cause a stale read".
@@ -44,7 +45,7 @@ pub struct Counterexample {
     /// The same run as a story, with a title, notes, moments and an ending.
     pub story: Scenario,
     /// The length of the run.
-    pub duration: u64,
+    pub duration: Nanos,
     /// The steps, in chronological order. The last step is the violation.
     pub steps: Vec<Step>,
     /// The lanes of the diagram, from top to bottom. None of them is empty.
@@ -54,8 +55,8 @@ pub struct Counterexample {
 /// One numbered step of a [`Counterexample`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Step {
-    /// The time of the step (ns).
-    pub at: u64,
+    /// The time of the step.
+    pub at: Nanos,
     /// The beginning of the text, which is shown in bold.
     pub lead: String,
     /// The remaining text, which follows `lead` after a space. May be empty.
@@ -75,10 +76,10 @@ pub struct Lane {
 /// A labeled period in a [`Lane`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Bar {
-    /// The start time (ns).
-    pub from: u64,
-    /// The end time (ns). It equals `from` for something instantaneous.
-    pub to: u64,
+    /// The start time.
+    pub from: Nanos,
+    /// The end time. It equals `from` for something instantaneous.
+    pub to: Nanos,
     /// A few words, which may need more room than the bar has.
     pub label: String,
     /// The kind of thing that the bar shows.

@@ -4,13 +4,14 @@ use netsplit_checker::{Call, Event, History, Outcome};
 use netsplit_protocols::operations::Model;
 use netsplit_protocols::parts::client::REPLIER_ARG;
 use netsplit_protocols::parts::names;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::{Function, ObservationKind, Step};
 use netsplit_sim::trace::Kind;
 use netsplit_sim::view::Arg;
 
+use crate::run::marks::Period;
 use crate::check::explain::objects::describe_result;
-use crate::check::period::Period;
 use crate::i18n::labels::{self, value_list};
 use crate::i18n::text::translate;
 use crate::present::trace_window::TraceWindow;
@@ -29,8 +30,8 @@ pub(super) struct Operation {
     pub invoke: usize,
     pub call: Call,
     pub client: String,
-    /// The time of the invocation (ns).
-    pub from: u64,
+    /// The time of the invocation.
+    pub from: Nanos,
     /// `None` unless the operation succeeded.
     pub response: Option<Response>,
     failure: Option<Failure>,
@@ -85,8 +86,8 @@ impl Operation {
         Some(operation)
     }
 
-    /// The time of the response, or of the invocation if there is none (ns).
-    pub(super) fn end(&self) -> u64 {
+    /// The time of the response, or of the invocation if there is none.
+    pub(super) fn end(&self) -> Nanos {
         self.response.map_or(self.from, |response| response.time)
     }
 
@@ -124,8 +125,8 @@ impl Operation {
         vec![("client", self.client.clone()), ("key", self.key_name()), ("value", format_value(self.value()))]
     }
 
-    /// Describes the operation as it is known at `violation_time` (ns). `number` identifies a transaction.
-    pub(super) fn to_draft(&self, experiment: &Experiment, number: usize, violation_time: u64) -> Draft {
+    /// Describes the operation as it is known at `violation_time`. `number` identifies a transaction.
+    pub(super) fn to_draft(&self, experiment: &Experiment, number: usize, violation_time: Nanos) -> Draft {
         let history = experiment.instance().history();
         let response = self.response.filter(|response| response.time <= violation_time);
         let (reply, repliers) = response.and_then(|response| final_reply(experiment, response.event)).unzip();
@@ -241,7 +242,7 @@ fn final_reply(experiment: &Experiment, event: u64) -> Option<(TraceRecord, Vec<
     let record = *window.event(event)?;
     let mut repliers = Vec::new();
     for observation in window.observations_of(event) {
-        let ObservationKind::Note(text, _) = &observation.kind else { continue };
+        let ObservationKind::Note { text, .. } = &observation.kind else { continue };
         for arg in &text.args {
             if let (REPLIER_ARG, Arg::Node(node)) = arg {
                 repliers.push(*node);

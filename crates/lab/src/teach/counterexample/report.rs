@@ -5,6 +5,7 @@
 
 use std::ops::Range;
 
+use netsplit_sim::time::Nanos;
 use netsplit_protocols::registry;
 use netsplit_scenario::seed::fnv1a;
 use netsplit_scenario::{Duration, Problems, Scenario, Semantics, limits};
@@ -168,8 +169,8 @@ impl Example {
 /// One step of an [`Example`], as plain text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExampleStep {
-    /// The time of the step (ns).
-    pub at_ns: u64,
+    /// The time of the step.
+    pub at_ns: Nanos,
     /// One or more sentences.
     pub text: String,
 }

@@ -4,6 +4,7 @@
 
 use netsplit_protocols::parts::capabilities::FirstDifference;
 use netsplit_scenario::Params;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::Kind;
 use netsplit_sim::small;
 
@@ -41,7 +42,7 @@ impl Fix {
             return None;
         }
         options.iter().find_map(|option| {
-            let params = Params::from_iter([(id.to_owned(), option.0.into())]);
+            let params = Params::from_iter([(id.to_owned(), (*option).into())]);
             let mut scenario = experiment.document().clone();
             scenario.system.params.extend(params.clone());
             let mut run = Experiment::open(&scenario).ok()?;
@@ -99,8 +100,8 @@ pub(super) fn explain(mut experiment: Experiment, promise: &str, mut violation: 
     }
 }
 
-/// The faults and the statements up to `time` (ns), in chronological order.
-fn steps_until(experiment: &mut Experiment, time: u64) -> Vec<Draft> {
+/// The faults and the statements up to `time`, in chronological order.
+fn steps_until(experiment: &mut Experiment, time: Nanos) -> Vec<Draft> {
     let mut drafts = Disturbances::until(experiment, time, &[]).steps;
     drafts.extend(statements::steps_until(experiment, time));
     small::sort_by_key(&mut drafts, |draft| draft.at);

@@ -24,7 +24,7 @@ pub(super) fn describe_required_setting(experiment: &Experiment, id: &str) -> Op
                 Some(phrase(if is_on { "fix-on" } else { "fix-off" }, &[setting]))
             }
             Kind::Choice(options) => {
-                let option = options.iter().find(|(option, _)| is_enough(param, Value::Choice(option)))?;
+                let option = options.iter().find(|option| is_enough(param, Value::Choice(option)))?;
                 Some(phrase("fix", &[setting, ("value", labels::param_option(algorithm, param, *option))]))
             }
             _ => None,

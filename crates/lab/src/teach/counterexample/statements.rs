@@ -1,5 +1,6 @@
 //! Describes what the statements of a script did, in the order in which they did it.
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
 
 use super::draft::{Draft, Topic};
@@ -12,8 +13,8 @@ const MAX_STATEMENTS: usize = 24;
 /// The server sees a violation before the session gets its reply, so the steps go on for this fraction of an interval.
 const REPLY_TIME_DIVISOR: u64 = 10;
 
-/// Returns the steps up to `time` (ns), or none unless a script drives the system. This moves the cursor.
-pub(crate) fn steps_until(experiment: &mut Experiment, time: u64) -> Vec<Draft> {
+/// Returns the steps up to `time`, or none unless a script drives the system. This moves the cursor.
+pub(crate) fn steps_until(experiment: &mut Experiment, time: Nanos) -> Vec<Draft> {
     let Some(format) = ScriptFormat::of(experiment.document()) else { return Vec::new() };
     let mut statements = format.statements(experiment.document());
     statements.retain(|(at, _)| *at <= time);
@@ -42,12 +43,12 @@ pub(crate) fn steps_until(experiment: &mut Experiment, time: u64) -> Vec<Draft> 
 
 /// Follows one session from event to event.
 struct Tracker {
-    /// The times (ns) and texts of the statements that it has yet to finish. The next one is the last.
-    remaining: Vec<(u64, String)>,
+    /// The times and texts of the statements that it has yet to finish. The next one is the last.
+    remaining: Vec<(Nanos, String)>,
     finished: usize,
     has_blocked: bool,
-    /// The latest time at which the current statement was still queued or blocked (ns).
-    waited_until: u64,
+    /// The latest time at which the current statement was still queued or blocked.
+    waited_until: Nanos,
 }
 
 impl Tracker {

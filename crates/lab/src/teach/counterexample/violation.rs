@@ -5,19 +5,21 @@
 
 use netsplit_checker::{Call, Event};
 use netsplit_on_demand::{on_demand, part};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::{Aspect, Condition};
 use netsplit_sim::view::Arg;
 
+use crate::run::marks::{Period, EventMark};
 use crate::catalog::ids::StringId;
 use crate::check::assumptions::conditions_broken_since;
 use crate::check::consistency::LINEARIZABLE;
 use crate::check::excuses::is_excused_by;
 use crate::check::grade::Grade;
 use crate::check::liveness::find_stalls;
-use crate::check::period::Period;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_one};
 use crate::check::{byzantine, watched};
 use crate::i18n::labels;
+use crate::run::monitors::lost_writes::report_of_loss;
 use crate::i18n::text::{self, lookup, translate};
 use crate::present::narration::statement::{capitalize, violation_sentence};
 use crate::run::checker::{Finding, FindingKind, WitnessOperation};
@@ -81,7 +83,7 @@ pub(crate) fn grade(experiment: &Experiment, id: &str) -> Option<CheckResult> {
     let Some(loss) = loss else { return result };
     Some(CheckResult {
         grade: loss.grade,
-        first: Some((loss.event, loss.time)),
+        first: Some(EventMark { event: loss.event, time: loss.time }),
         sentence: to_sentence(&capitalize(&loss.sentence)),
         ..result.unwrap_or_default()
     })
@@ -89,20 +91,20 @@ pub(crate) fn grade(experiment: &Experiment, id: &str) -> Option<CheckResult> {
 
 /// The event number and time of each occurrence of a violation up to the cursor, if the online checker or an invariant
 /// reports them one by one.
-pub(crate) fn marks(experiment: &Experiment, result: &CheckResult) -> Vec<(u64, u64)> {
+pub(crate) fn marks(experiment: &Experiment, result: &CheckResult) -> Vec<EventMark> {
     let records = || experiment.recorder.invariant_violations.iter();
-    let mut marks = match records().find(|record| Some((record.event, record.time)) == result.first) {
+    let mut marks = match records().find(|record| Some(record.mark()) == result.first) {
         // Each report of lost writes includes the earlier ones.
         Some(first) if first.violation.invariant == ACKED_WRITES_SURVIVE => Vec::new(),
         _ if runs_user_code(experiment) => Vec::new(),
         _ if result.id == LINEARIZABLE && !result.operations.is_empty() => experiment.checks().violations(),
         Some(first) if result.operations.is_empty() && violated_invariant(experiment, result).is_some() => {
             let alike = records().filter(|record| record.violation.invariant == first.violation.invariant);
-            alike.map(|record| (record.event, record.time)).collect()
+            alike.map(ViolationRecord::mark).collect()
         }
         _ => Vec::new(),
     };
-    marks.retain(|(_, time)| *time <= experiment.now());
+    marks.retain(|mark| mark.time <= experiment.now());
     marks
 }
 
@@ -115,8 +117,8 @@ impl Violation {
         violated_objective(experiment, &result).or_else(|| Some(Self::describe(experiment, id, result)))
     }
 
-    /// Like [`Self::find`], but for the occurrence with this event number and time, which is one of the [`marks`].
-    pub(crate) fn find_at(experiment: &Experiment, id: &str, mark: (u64, u64)) -> Option<Self> {
+    /// Like [`Self::find`], but for the occurrence at this event, which is one of the [`marks`].
+    pub(crate) fn find_at(experiment: &Experiment, id: &str, mark: EventMark) -> Option<Self> {
         let mut result = grade(experiment, id)?;
         if !result.operations.is_empty() {
             let checks = experiment.checks();
@@ -192,8 +194,8 @@ impl Violation {
     }
 }
 
-/// Names the assumptions that were not met by `time` (ns).
-fn unmet_assumptions(experiment: &Experiment, result: &CheckResult, time: u64) -> Vec<String> {
+/// Names the assumptions that were not met by `time`.
+fn unmet_assumptions(experiment: &Experiment, result: &CheckResult, time: Nanos) -> Vec<String> {
     if let Some((_, name)) = byzantine::unmet_by(experiment, time).or(watched::unmet_by(experiment, time)) {
         return vec![phrase("quoted", &[("text", name)])];
     }
@@ -245,7 +247,7 @@ fn account(experiment: &Experiment, result: &CheckResult) -> Account {
     };
     account.unwrap_or_else(|| {
         // The check has no witness, so its own summary has to do.
-        let at = result.first.map_or(experiment.now(), |(_, time)| time);
+        let at = result.first.map_or(experiment.now(), |EventMark { time, .. }| time);
         let step = Draft::new(at, Topic::Violation, result.sentence.clone(), String::new(), Vec::new());
         Account { kind: result.id.clone(), step, operations: Vec::new() }
     })
@@ -255,7 +257,7 @@ fn account(experiment: &Experiment, result: &CheckResult) -> Account {
 fn stall_without_history(experiment: &Experiment, result: &CheckResult) -> Option<Account> {
     let is_stall =
         result.aspect() == Some(Aspect::Liveness) && experiment.instance().history().records().is_empty();
-    let (_, from) = result.first?;
+    let EventMark { time: from, .. } = result.first?;
     if !is_stall || from + MIN_RECOVERY_TIME > experiment.now() {
         return None;
     }
@@ -276,7 +278,7 @@ fn workload_failure(experiment: &Experiment, result: &CheckResult) -> Account {
         draft.period.from = operation.from;
         Some(Draft { invoke: Some(*invoke), ..draft })
     };
-    let at = result.first.map_or(experiment.now(), |(_, time)| time);
+    let at = result.first.map_or(experiment.now(), |EventMark { time, .. }| time);
     Account {
         kind: result.id.clone(),
         step: Draft::new(at, Topic::Violation, result.sentence.clone(), String::new(), Vec::new()),
@@ -291,7 +293,7 @@ fn violated_invariant(experiment: &Experiment, result: &CheckResult) -> Option<A
         let mut equivalents =
             declarations.iter().filter(|declared| declared.is_whole_promise && declared.promise == result.id);
         (id == result.id || equivalents.any(|declared| declared.id == id))
-            && Some((record.event, record.time)) == result.first
+            && Some(record.mark()) == result.first
     };
     let record = experiment.recorder.invariant_violations.iter().find(is_match)?;
     let nodes: Vec<String> = record.violation.nodes.iter().map(|node| experiment.node_name(node.0)).collect();
@@ -335,13 +337,7 @@ fn stall(experiment: &Experiment, first: &Operation) -> Option<Account> {
 /// Describes the loss of the value that `operation` wrote or read.
 fn loss(experiment: &Experiment, result: &CheckResult, operation: &Operation) -> Account {
     let mut args = operation.args();
-    let write = operation.assignment();
-    let lists_write =
-        |(_, arg): &(&str, Arg)| matches!(arg, Arg::Word(list) if list.split(", ").any(|item| item == write));
-    let report = experiment.recorder.invariant_violations.iter().find(|record| {
-        record.violation.invariant == ACKED_WRITES_SURVIVE
-            && record.violation.text.args.iter().any(lists_write)
-    });
+    let report = operation.call.key().zip(operation.value()).and_then(|(key, value)| report_of_loss(experiment, key, value));
     // The monitor reports a loss only once no replica has the value. Otherwise, the samples or the final state show it.
     let (recorder, interval) = (&experiment.recorder, experiment.recorder.sample_interval);
     let mut sample_times =
@@ -367,7 +363,7 @@ fn loss(experiment: &Experiment, result: &CheckResult, operation: &Operation) ->
 /// Describes operations whose results contradict each other. The last one to end is the violation.
 fn contradiction(experiment: &Experiment, result: &CheckResult, witness: &[Operation]) -> Option<Account> {
     let last_event = |operation: &Operation| operation.response.map(|response| response.event);
-    let reported = result.first.map(|(event, _)| event);
+    let reported = result.first.map(|EventMark { event, .. }| event);
     let culprit_index = (0..witness.len()).max_by_key(|index| {
         let event = last_event(&witness[*index]);
         (event == reported && result.id == LINEARIZABLE, event)
@@ -429,7 +425,7 @@ fn online_finding(experiment: &Experiment, result: &CheckResult, culprit: &Opera
     }
     let event = culprit.response?.event;
     let checks = experiment.checks();
-    checks.finding(checks.violations().iter().position(|(violation, _)| *violation == event)?)
+    checks.finding(checks.violations().iter().position(|EventMark { event: violation, .. }| *violation == event)?)
 }
 
 /// Whether the value that `read` returned could be newer than `write`. That write alone then does not make the read stale.

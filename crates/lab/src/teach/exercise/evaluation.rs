@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use netsplit_sim::time::Nanos;
 use netsplit_interpreter::{CrashKind, work_done};
 use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::Scenario;
@@ -36,8 +37,8 @@ pub struct RunFailure {
     pub id: String,
     /// An explanation for the student. It may quote the student's output.
     pub text: String,
-    /// The simulated time of the failure (ns), if it has one.
-    pub time: Option<u64>,
+    /// The simulated time of the failure, if it has one.
+    pub time: Option<Nanos>,
 }
 
 impl RunFailure {

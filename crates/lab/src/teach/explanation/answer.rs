@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use netsplit_sim::time::Nanos;
 use netsplit_protocols::parts::narration::{Decision, ReasonKind};
 use netsplit_scenario::{Params, Scenario};
 use serde::{Deserialize, Serialize};
@@ -60,8 +61,8 @@ pub struct Explanation {
     pub what_if: Vec<WhatIf>,
     /// The number of replays behind the claims.
     pub replays: u64,
-    /// The time beyond which no replay has looked (ns).
-    pub replayed_until_ns: u64,
+    /// The time beyond which no replay has looked.
+    pub replayed_until_ns: Nanos,
 }
 
 /// One of a run's faults.
@@ -69,8 +70,8 @@ pub struct Explanation {
 pub struct FaultSummary {
     /// The number for [`Question::Fault`](super::Question::Fault).
     pub number: u64,
-    /// Its start time (ns).
-    pub at_ns: u64,
+    /// Its start time.
+    pub at_ns: Nanos,
     /// A short description, such as "Cut link n1<>n3".
     pub label: String,
     /// The same in words, such as "Cut link between n1 and n3".
@@ -83,8 +84,8 @@ pub struct FaultSummary {
 /// One step of an [`Explanation`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Step {
-    /// The time of the step (ns).
-    pub at_ns: u64,
+    /// The time of the step.
+    pub at_ns: Nanos,
     /// One or more sentences.
     pub text: String,
     /// The names of the nodes that the step is about.
@@ -150,10 +151,10 @@ pub struct Phase {
     pub id: String,
     /// Its name.
     pub label: String,
-    /// Its start time (ns).
-    pub from_ns: u64,
-    /// Its end time (ns).
-    pub to_ns: u64,
+    /// Its start time.
+    pub from_ns: Nanos,
+    /// Its end time.
+    pub to_ns: Nanos,
 }
 
 /// One figure of the run, beside the same figure of a replay without the fault.

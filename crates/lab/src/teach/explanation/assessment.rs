@@ -1,5 +1,6 @@
 //! Measures the harm that some faults do, against replays without them.
 
+use netsplit_sim::time::Nanos;
 use netsplit_protocols::parts::narration::ReasonKind;
 use netsplit_scenario::Scenario;
 
@@ -41,9 +42,9 @@ pub(super) struct Assessment {
 }
 
 impl Assessment {
-    /// Measures `run` from the time `from` (ns) up to its cursor, against a replay without `causes`. The period ends just
+    /// Measures `run` from the time `from` up to its cursor, against a replay without `causes`. The period ends just
     /// before the first of `early_ends` at which the system is in no trouble.
-    pub(super) fn new(run: &Experiment, causes: &[Origin], from: u64, early_ends: &[u64]) -> Option<Self> {
+    pub(super) fn new(run: &Experiment, causes: &[Origin], from: Nanos, early_ends: &[u64]) -> Option<Self> {
         let (document, all) = (run.document(), Vec::from_iter(disturbances(run).into_iter().map(|it| it.1)));
         let is_recorded = document.system.recording.is_some();
         let has_begun = |origin: Origin| match origin {
@@ -88,8 +89,8 @@ impl Assessment {
         Some(this)
     }
 
-    /// The end of the period (ns).
-    pub(super) fn until(&self) -> u64 {
+    /// The end of the period.
+    pub(super) fn until(&self) -> Nanos {
         self.actual.now()
     }
 
@@ -102,8 +103,8 @@ impl Assessment {
         self.baseline.is_some()
     }
 
-    /// Makes the period last until `until` (ns).
-    pub(super) fn extend(&mut self, until: u64) {
+    /// Makes the period last until `until`.
+    pub(super) fn extend(&mut self, until: Nanos) {
         if until > self.until() && self.advance(until).is_some() {
             self.measure();
         }
@@ -165,8 +166,8 @@ impl Assessment {
     }
 }
 
-/// The time (ns) at which the requests that were sent before the first success have ended.
-fn end_of_startup(experience: &Experience) -> u64 {
+/// The time at which the requests that were sent before the first success have ended.
+fn end_of_startup(experience: &Experience) -> Nanos {
     let requests = experience.requests_since(0);
     let first_success = requests.iter().find(|request| request.has_succeeded()).map_or(0, |it| it.ended);
     let early = requests.iter().rfind(|request| request.sent < first_success && request.has_failed);

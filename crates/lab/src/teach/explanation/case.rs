@@ -6,12 +6,13 @@ use netsplit_scenario::design::Objective;
 use netsplit_scenario::{Scenario, Seed};
 use netsplit_sim::history::{Cause, Outcome};
 use netsplit_sim::small;
-use netsplit_sim::time::{MILLISECOND, SECOND};
+use netsplit_sim::time::{Nanos, MILLISECOND, SECOND};
 
 use super::assessment::Assessment;
 use super::incident::{event_limit, scenario_with};
 use super::subject::{self, Subject};
 use super::{Explanation, FaultSummary, Question, costs, summary};
+use crate::run::marks::EventMark;
 use crate::batch::search::SearchError;
 use crate::catalog::ids::FaultType;
 use crate::check::grade::Grade;
@@ -28,10 +29,10 @@ use crate::teach::counterexample::violation::{grade, marks};
 use crate::teach::runs_user_code;
 
 /// A replay goes on for at least this long after the run, so that a change that only delays a violation is not taken
-/// for one that prevents it (ns).
-pub(super) const MIN_EXTRA_TIME: u64 = 20 * SECOND;
-/// Faults that begin less than this far apart count as simultaneous (ns).
-pub(super) const SAME_TIME: u64 = MILLISECOND;
+/// for one that prevents it.
+pub(super) const MIN_EXTRA_TIME: Nanos = 20 * SECOND;
+/// Faults that begin less than this far apart count as simultaneous.
+pub(super) const SAME_TIME: Nanos = MILLISECOND;
 /// A replay looks for a failure like an example's for this many times as long as that request has waited.
 const EXAMPLE_WAITS: u64 = 3;
 /// The number of other seeds that tell an effect from luck.
@@ -51,10 +52,10 @@ pub(super) struct Case {
     pub assessment: Assessment,
     /// The harm that the headline names, and that a fix has to remove.
     pub harm: Option<Harm>,
-    /// The time up to which the question looks at the run (ns).
-    pub until: u64,
-    /// The time at which replays end (ns).
-    pub horizon: u64,
+    /// The time up to which the question looks at the run.
+    pub until: Nanos,
+    /// The time at which replays end.
+    pub horizon: Nanos,
     pub replays: u64,
     /// The number of events that the search for a fix has simulated.
     pub events: u64,
@@ -65,9 +66,9 @@ pub(super) struct Case {
     is_example: bool,
 }
 
-/// Simulates and checks a scenario up to the time `until` (ns). Its chaos entries are expanded, so that each fault can
+/// Simulates and checks a scenario up to the time `until`. Its chaos entries are expanded, so that each fault can
 /// be left out.
-pub(super) fn load_run(scenario: &Scenario, until: u64) -> Result<Experiment, SearchError> {
+pub(super) fn load_run(scenario: &Scenario, until: Nanos) -> Result<Experiment, SearchError> {
     let mut run = Experiment::open(scenario)?;
     if scenario.faults.iter().any(|fault| fault.chaos().is_some()) && scenario.system.recording.is_none() {
         run = Experiment::open(&Scenario { branches: Vec::new(), compare: None, ..expanded_scenario(&run) })?;
@@ -133,8 +134,8 @@ impl Case {
         })
     }
 
-    /// The time of the harm (ns).
-    pub(super) fn time(&self) -> u64 {
+    /// The time of the harm.
+    pub(super) fn time(&self) -> Nanos {
         match &self.subject {
             Subject::Violation { violation, .. } => violation.step.at,
             Subject::Request(request) => request.ended,
@@ -142,8 +143,8 @@ impl Case {
         }
     }
 
-    /// The time at which the first request that shows the harm was sent (ns).
-    pub(super) fn start(&self) -> u64 {
+    /// The time at which the first request that shows the harm was sent.
+    pub(super) fn start(&self) -> Nanos {
         match &self.subject {
             Subject::Violation { violation, .. } => {
                 violation.operations.first().unwrap_or(&violation.step).period.from
@@ -242,7 +243,7 @@ impl Case {
             {
                 Grade::Undecided => None,
                 Grade::Kept => Some(false),
-                _ => Some(*since == 0 || marks(run, &result).last().is_none_or(|(_, time)| time >= since)),
+                _ => Some(*since == 0 || marks(run, &result).last().is_none_or(|EventMark { time, .. }| time >= since)),
             }),
             // A client that waits for each reply sends other requests in a changed run, so any failure counts.
             Subject::Request(request) => {

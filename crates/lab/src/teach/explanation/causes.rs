@@ -137,7 +137,7 @@ impl CauseSearch {
         let (nodes, mut active) = (chain::nodes_involved(case), case.run.faults());
         active.retain(|fault| {
             fault.to >= case.start()
-                && nodes.iter().any(|node| fault.label.split([' ', '<', '>']).any(|word| word == node))
+                && fault.nodes.iter().any(|node| nodes.contains(node))
         });
         for index in self.needed.clone() {
             let without = self.scenario_with(case, &|other| other != index && self.needed.contains(&other));

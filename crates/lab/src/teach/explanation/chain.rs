@@ -8,6 +8,7 @@ use std::ops::RangeInclusive;
 use netsplit_checker::Call;
 use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::design::Objective;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
 
@@ -19,7 +20,7 @@ use super::journey::{Fate, Hop, Journey};
 use super::observed::Episode;
 use super::request::{FailedRequest, hop_steps, list, span_step, unreachable_servers};
 use super::subject::Subject;
-use crate::check::period::Period;
+use crate::run::marks::Period;
 use crate::i18n::text::translate;
 use crate::present::narration::reasons::RunReason;
 use crate::present::narration::statement::{planted_bug_sentence, render_reason};
@@ -138,13 +139,13 @@ fn safety_aspect(violation: &Violation) -> Option<Aspect> {
     Some(violation.aspect).filter(|aspect| *aspect != Aspect::Liveness)
 }
 
-/// Observes the run up to `until` (ns) from the first fault that matters, or else from the first step.
+/// Observes the run up to `until` from the first fault that matters, or else from the first step.
 fn observe(
     run: &Experiment,
     drafts: &[Draft],
     harm: &Draft,
     irrelevant: &[Origin],
-    until: u64,
+    until: Nanos,
 ) -> Option<Incident> {
     let mut causes = effective_origins(run);
     causes.retain(|(at, origin)| *at <= harm.at && !irrelevant.contains(origin));

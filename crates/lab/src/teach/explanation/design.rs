@@ -1,5 +1,6 @@
 //! Describes a request in a design from its spans, which know more than the messages do.
 
+use netsplit_sim::time::Nanos;
 use netsplit_scenario::catalogue::ParamDecl;
 
 use crate::catalog::design::designs;
@@ -10,24 +11,24 @@ use crate::run::experiment::Experiment;
 /// A request with more remarkable spans than this gets steps for the first ones only.
 const MAX_STEPS: usize = 4;
 
-/// The time (ns), the sentence, and the names of the nodes and parts that it is about.
-pub(super) type SpanStep = (u64, String, Vec<String>);
+/// The time, the sentence, and the names of the nodes and parts that it is about.
+pub(super) type SpanStep = (Nanos, String, Vec<String>);
 
 /// The settings of all parts and steps, each with its value as its default.
 pub(super) fn settings(experiment: &Experiment) -> Vec<ParamDecl> {
     experiment.document().design().unwrap_or_default().params(designs())
 }
 
-/// Describes the request of `client` that failed at `time` (ns).
-pub(super) fn failure(experiment: &Experiment, client: u32, time: u64) -> Option<Vec<SpanStep>> {
+/// Describes the request of `client` that failed at `time`.
+pub(super) fn failure(experiment: &Experiment, client: u32, time: Nanos) -> Option<Vec<SpanStep>> {
     let run = experiment.design()?;
     let is_wanted = |span: &Span| (span.node, span.end) == (client, time) && span.ending.is_failure();
     let (number, _) = run.ended_requests().find(|(_, span)| is_wanted(span))?;
     request_steps(experiment, run, number, time, false)
 }
 
-/// Describes the first request that violates the design's own guarantee `id`, up to `time` (ns).
-pub(super) fn violation(experiment: &Experiment, id: &str, time: u64) -> Option<Vec<SpanStep>> {
+/// Describes the first request that violates the design's own guarantee `id`, up to `time`.
+pub(super) fn violation(experiment: &Experiment, id: &str, time: Nanos) -> Option<Vec<SpanStep>> {
     let run = experiment.design()?;
     let findings = Finding::ALL.iter().filter(|finding| finding.promise() == id);
     let first = findings.filter_map(|finding| run.findings(*finding).next()).min_by_key(|(_, at)| *at);
@@ -35,7 +36,7 @@ pub(super) fn violation(experiment: &Experiment, id: &str, time: u64) -> Option<
     request_steps(experiment, run, first.map(|(number, _)| number).or_else(lost)?, time, true)
 }
 
-/// Describes the remarkable spans of request `number` up to the time `until` (ns).
+/// Describes the remarkable spans of request `number` up to the time `until`.
 ///
 /// With `shows_effects`, those are the spans that stored or read data, including the ones in the background, as a
 /// violation needs. Without it, they are the ones that the request was still waiting for. Failures always count.
@@ -43,7 +44,7 @@ fn request_steps(
     experiment: &Experiment,
     run: Run<'_>,
     number: u32,
-    until: u64,
+    until: Nanos,
     shows_effects: bool,
 ) -> Option<Vec<SpanStep>> {
     let (trace, parts) = (run.trace(number)?, &run.design().parts);

@@ -10,12 +10,12 @@ use netsplit_protocols::parts::narration::{Decision, ReasonKind};
 use netsplit_scenario::Scenario;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
 use super::fixes::owner;
 use super::observed::{Episode, Observed, Window};
-use crate::check::period::Period;
+use crate::run::marks::Period;
 use crate::present::narration::common::is_fallback;
 use crate::present::narration::reasons::{RunReason, current_reasons, explains, risk_behind};
 use crate::present::narration::statement::render_reason;
@@ -30,8 +30,8 @@ const MAX_EVENT_RATIO: u64 = 10;
 const EXTRA_EVENTS: u64 = 2_000_000;
 /// A decision is routine if the run without the fault makes it this often, and at least half as often.
 const MIN_ROUTINE_COUNT: usize = 2;
-/// A decision is not part of the chain if nothing has happened for this long (ns), and for an eighth of the period.
-const MIN_FINAL_PAUSE: u64 = 30 * SECOND;
+/// A decision is not part of the chain if nothing has happened for this long, and for an eighth of the period.
+const MIN_FINAL_PAUSE: Nanos = 30 * SECOND;
 /// A wait gets no step if another is this many times as long.
 const BRIEF_WAIT_RATIO: u64 = 10;
 
@@ -137,8 +137,8 @@ impl Incident {
         current_reasons(&self.observed.run).iter().find_map(|reason| open().find(|it| it.is_like(reason)))
     }
 
-    /// The time (ns) at which a wait began. A brief interruption, or a change of its nodes, does not start it over.
-    pub(super) fn start_of(&self, wait: &Episode) -> u64 {
+    /// The time at which a wait began. A brief interruption, or a change of its nodes, does not start it over.
+    pub(super) fn start_of(&self, wait: &Episode) -> Nanos {
         let Observed { window, episodes, .. } = &self.observed;
         let max_pause = (window.until - window.from) / 50;
         let earlier =
@@ -189,8 +189,8 @@ impl Incident {
             .or_else(|| self.standing_rule())
     }
 
-    /// The latest wait or decision up to `time` (ns) that explains violations of `id`, or else the risk behind them.
-    pub(super) fn rule_behind(&self, id: &str, aspect: Aspect, time: u64) -> Option<RunReason> {
+    /// The latest wait or decision up to `time` that explains violations of `id`, or else the risk behind them.
+    pub(super) fn rule_behind(&self, id: &str, aspect: Aspect, time: Nanos) -> Option<RunReason> {
         let Observed { run, episodes, .. } = &self.observed;
         let episode = episodes.iter().rfind(|it| it.from <= time && explains(run, &it.first, id));
         let event = episode.map(|it| it.marked.as_ref().unwrap_or(&it.first).clone());
@@ -245,8 +245,8 @@ impl Incident {
         most_telling(chain, &[], count)
     }
 
-    /// Drafts the step of a wait or a decision at `at` (ns).
-    pub(crate) fn draft(&self, at: u64, reason: &RunReason) -> Draft {
+    /// Drafts the step of a wait or a decision at `at`.
+    pub(crate) fn draft(&self, at: Nanos, reason: &RunReason) -> Draft {
         let run = &self.observed.run;
         let statement = render_reason(run, reason);
         let subjects: Vec<String> = reason.subjects().into_iter().map(|node| run.node_name(node)).collect();

@@ -4,6 +4,7 @@
 //! triggers the next batch and a message resets a timer. So each attempt follows a kind of message only once per link,
 //! and the only timers that count are the client's.
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::core::Core;
 use netsplit_sim::history::{Observation, ObservationKind};
@@ -42,8 +43,8 @@ pub(super) struct Hop {
     pub from: u32,
     pub to: u32,
     pub kind: u8,
-    /// The time at which it was sent (ns).
-    pub sent: u64,
+    /// The time at which it was sent.
+    pub sent: Nanos,
     pub fate: Fate,
 }
 
@@ -59,8 +60,8 @@ pub(super) struct Journey {
 }
 
 impl Journey {
-    /// Follows the request that `client` begins in the event `first`, up to the event `last` or the time `until` (ns).
-    pub(super) fn follow(run: &Experiment, client: u32, first: u64, last: u64, until: u64) -> Self {
+    /// Follows the request that `client` begins in the event `first`, up to the event `last` or the time `until`.
+    pub(super) fn follow(run: &Experiment, client: u32, first: u64, last: u64, until: Nanos) -> Self {
         let mut replay = Replay::before_event(run, first);
         replay.run_to_event(run, first - 1, until);
         let mut tracker = Tracker { client, first, ..Tracker::default() };
@@ -154,7 +155,7 @@ impl Tracker {
         };
         let begins_another = |it: &Observation| {
             (it.event, it.node.0) == (record.event, self.client)
-                && matches!(it.kind, ObservationKind::Invoke(..))
+                && matches!(it.kind, ObservationKind::Invoke { .. })
         };
         if belongs && (record.event == self.first || !observations.iter().any(begins_another)) {
             // A scripted request begins in an event without a node.

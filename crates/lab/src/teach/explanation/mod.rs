@@ -32,12 +32,13 @@ mod request;
 mod subject;
 mod summary;
 
+use netsplit_sim::time::Nanos;
 use netsplit_protocols::parts::narration::ReasonKind;
 use netsplit_scenario::Scenario;
 use serde::{Deserialize, Serialize};
 
+use crate::run::marks::Period;
 use crate::batch::search::SearchError;
-use crate::check::period::Period;
 use crate::present::narration::reasons::{RunReason, current_reasons};
 use crate::present::narration::statement::render_reason;
 use crate::run::experiment::Experiment;
@@ -116,11 +117,11 @@ pub struct Explainer {
 }
 
 impl Explainer {
-    /// Runs the scenario up to the time `until` (ns), and finds what the question is about.
+    /// Runs the scenario up to the time `until`, and finds what the question is about.
     ///
     /// # Errors
     /// Fails if the scenario is invalid, or if its run lacks that violation, failed request or fault by then.
-    pub fn new(scenario: &Scenario, question: &Question, until: u64) -> Result<Self, SearchError> {
+    pub fn new(scenario: &Scenario, question: &Question, until: Nanos) -> Result<Self, SearchError> {
         let case = Case::open(scenario, question, until)?;
         let _names = case.run.use_names();
         let stage = if matches!(case.subject, Subject::Faults(_)) {

@@ -4,7 +4,7 @@
 
 use netsplit_protocols::parts::narration::ReasonKind;
 use netsplit_scenario::Scenario;
-use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::time::{Nanos, MILLISECOND};
 
 use crate::present::narration::reasons::{RunReason, current_reasons, decision_in, is_wait};
 use crate::run::experiment::{Experiment, Options};
@@ -15,15 +15,15 @@ const SAMPLES: u64 = 500;
 const MAX_EPISODES: usize = 2_000;
 const MAX_REPETITIONS: usize = 200;
 
-/// The period to observe. Times are in ns.
+/// The period to observe.
 #[derive(Clone)]
 pub(crate) struct Window {
-    pub from: u64,
-    pub until: u64,
+    pub from: Nanos,
+    pub until: Nanos,
     /// The times at which faults begin or end.
-    pub changes: Vec<u64>,
+    pub changes: Vec<Nanos>,
     /// A time at which each open wait is kept as it is then.
-    pub mark: Option<u64>,
+    pub mark: Option<Nanos>,
     /// The run is abandoned after this many events.
     pub event_limit: u64,
 }

@@ -7,7 +7,7 @@ use netsplit_protocols::parts::narration::{Decision, Progress, ReasonKind};
 use netsplit_scenario::Scenario;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::small::Map;
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{NodeId, small};
 
 use super::assessment::Assessment;
@@ -18,9 +18,9 @@ use super::observed::{Episode, Observed};
 use super::subject::{assess_all, origins_of};
 use super::summary::{ending_step, violation};
 use super::{Ending, Step};
+use crate::run::marks::Period;
 use crate::catalog::ids::FaultType;
 use crate::catalog::no_op_faults::no_op_reason;
-use crate::check::period::Period;
 use crate::i18n::nodes;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
@@ -128,8 +128,8 @@ pub(super) fn has_given_up(account: &Account) -> bool {
     account.is_ongoing() && account.figures.work.as_ref().is_some_and(|work| work.state == Progress::Failed)
 }
 
-/// The time at which requests succeeded again, if they had stopped (ns).
-pub(super) fn end_of_outage(account: &Account) -> Option<u64> {
+/// The time at which requests succeeded again, if they had stopped.
+pub(super) fn end_of_outage(account: &Account) -> Option<Nanos> {
     let outage = account.service_harm().filter(|harm| harm.kind == HarmKind::Outage && !harm.is_ongoing);
     outage.map(|outage| outage.to_ns)
 }
@@ -286,7 +286,7 @@ fn no_reaction_step(
     let core = incident.baseline.as_ref().unwrap_or(&incident.observed).run.simulation.core();
     let targets = engine_faults(run).filter(|it| it.at == incident.observed.window.from);
     let targets: Vec<NodeId> = targets.flat_map(|fault| core.selected(&fault.from)).collect();
-    let is_diskless = !targets.is_empty() && targets.iter().all(|node| core.write_counts(*node).0 == 0);
+    let is_diskless = !targets.is_empty() && targets.iter().all(|node| core.write_counts(*node).total == 0);
     let (figures, usual) = (&assessment.account.figures, assessment.standard.usual.as_ref());
     let is_as_fast =
         figures.requests > 0 && usual.is_some_and(|it| it.total_latency == figures.total_latency);
@@ -324,8 +324,8 @@ fn no_reaction_step(
 }
 
 /// Returns the moments of a run that a story about it could stop at: its faults, and the chain that follows from them. The
-/// result is empty if the scenario is invalid or has no fault by the time `until` (ns).
-pub fn key_moments(scenario: &Scenario, until: u64) -> Vec<Step> {
+/// result is empty if the scenario is invalid or has no fault by the time `until`.
+pub fn key_moments(scenario: &Scenario, until: Nanos) -> Vec<Step> {
     let Ok(mut run) = load_run(scenario, until) else { return Vec::new() };
     let _names = run.use_names();
     let faults = numbered_faults(&run);

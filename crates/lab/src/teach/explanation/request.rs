@@ -4,6 +4,7 @@
 //! is one that a server passes on to another.
 
 use netsplit_on_demand::{on_demand, part};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::core::Core;
 use netsplit_sim::declare::{Role, Shape};
@@ -13,7 +14,7 @@ use netsplit_sim::trace::Kind;
 
 use super::design::{self, SpanStep};
 use super::journey::{Fate, Hop, Journey, obstacle};
-use crate::check::period::Period;
+use crate::run::marks::Period;
 use crate::i18n::labels;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
@@ -43,8 +44,8 @@ pub(super) struct FailedRequest {
     pub number: u64,
     pub client: u32,
     operation: Operation,
-    /// The times at which it began and ended (ns), and the numbers of those events.
-    pub sent: u64,
+    /// The times at which it began and ended, and the numbers of those events.
+    pub sent: Nanos,
     pub ended: u64,
     first_event: u64,
     last_event: u64,
@@ -82,9 +83,9 @@ impl FailedRequest {
             replay.simulation.drain(&mut observations);
             for observation in observations.drain(..) {
                 let (client, event, time) = (observation.node.0, observation.event, observation.time);
-                if let ObservationKind::Invoke(operation, _) = observation.kind {
+                if let ObservationKind::Invoke { operation, .. } = observation.kind {
                     open.insert((client, operation.number), (operation, event, time));
-                } else if let ObservationKind::Complete(number, outcome, attempts) = observation.kind
+                } else if let ObservationKind::Complete { number, outcome, attempts } = observation.kind
                     && let Some((operation, first, sent)) = open.remove(&(client, number))
                     && let Outcome::Fail(cause) | Outcome::Unknown(cause) = outcome
                 {
@@ -163,12 +164,12 @@ impl FailedRequest {
     /// Removes periodic messages, and the client's messages that are not attempts. Each kind stays if the client would
     /// be left without any message.
     fn drop_unrelated_hops(&self, run: &Experiment, hops: &mut Vec<Hop>) {
-        let is_periodic = |hop: &Hop| {
-            message_kinds(run).get(usize::from(hop.kind)).is_some_and(|it| labels::is_periodic(it.kind))
+        let is_heartbeat = |hop: &Hop| {
+            message_kinds(run).get(usize::from(hop.kind)).is_some_and(|it| it.kind.is_heartbeat)
         };
         // If the client is a failure detector, its periodic pings are the requests.
-        if hops.iter().any(|hop| hop.from == self.client && !is_periodic(hop)) {
-            hops.retain(|hop| !is_periodic(hop));
+        if hops.iter().any(|hop| hop.from == self.client && !is_heartbeat(hop)) {
+            hops.retain(|hop| !is_heartbeat(hop));
         }
         // A client also sends other messages, such as a cancellation or a query for the cluster's layout.
         if hops.iter().any(|hop| hop.from == self.client && is_request(run, hop)) {

@@ -1,12 +1,14 @@
 //! Finds the violation, the failed request or the fault that a question is about, and assesses its harm.
 
 use netsplit_scenario::design::Objective;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
 
 use super::Question;
 use super::assessment::{Assessment, disturbances};
 use super::case::{SAME_TIME, numbered_faults};
 use super::request::FailedRequest;
+use crate::run::marks::EventMark;
 use crate::batch::search::{SearchError, check_known};
 use crate::check::consistency::LINEARIZABLE;
 use crate::check::grade::Grade;
@@ -26,8 +28,8 @@ pub(super) enum Subject {
         id: String,
         violation: Box<Violation>,
         part: Option<Box<Experiment>>,
-        /// Violations before this time (ns) are not the one in question.
-        since: u64,
+        /// Violations before this time are not the one in question.
+        since: Nanos,
     },
     Request(FailedRequest),
     /// Whatever follows from these faults. There are none in a run without faults.
@@ -115,7 +117,7 @@ fn find_typical_violation(
     let (mut subject, marks) = (find_violation(run, &result.id)?, marks(run, result));
     if let Subject::Violation { violation, since, .. } = &mut subject
         && is_harm
-        && marks.get(marks.len() / 2).is_some_and(|(_, median)| median < since)
+        && marks.get(marks.len() / 2).is_some_and(|EventMark { time: median, .. }| median < since)
         && let Some(first) = Violation::find(run, &result.id)
     {
         (**violation, *since) = (first, 0);
@@ -211,10 +213,10 @@ fn latest_occurrence(run: &Experiment, mut subject: Subject) -> Subject {
 }
 
 /// A user asks about the latest thing that went wrong. So if a violation recurs after a further fault, this returns the
-/// time of that fault (ns) and the first occurrence after it.
-fn after_latest_fault(run: &Experiment, id: &str) -> Option<(u64, Violation)> {
+/// time of that fault and the first occurrence after it.
+fn after_latest_fault(run: &Experiment, id: &str) -> Option<(Nanos, Violation)> {
     let marks = marks(run, &grade(run, id)?);
-    let ((_, first), (_, last)) = (*marks.first()?, *marks.last()?);
+    let (EventMark { time: first, .. }, EventMark { time: last, .. }) = (*marks.first()?, *marks.last()?);
     let (since, _) = effective_origins(run).into_iter().rfind(|(at, _)| first < *at && *at <= last)?;
-    Some((since, Violation::find_at(run, id, marks.into_iter().find(|(_, time)| *time >= since)?)?))
+    Some((since, Violation::find_at(run, id, marks.into_iter().find(|EventMark { time, .. }| *time >= since)?)?))
 }

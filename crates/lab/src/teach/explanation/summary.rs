@@ -1,5 +1,6 @@
 //! Sums up an assessment: its headline, and how things ended.
 
+use netsplit_sim::time::Nanos;
 use netsplit_protocols::parts::narration::ReasonKind;
 
 use super::assessment::{Assessment, disturbances};
@@ -56,8 +57,8 @@ fn convergence(assessment: &Assessment, overall: &Account) -> Option<Convergence
     overall.convergence.filter(|_| !assessment.account.harms.iter().any(Harm::is_about_data))
 }
 
-/// The start of the faults in the period (ns), if they all began together.
-pub(super) fn common_start(assessment: &Assessment) -> Option<u64> {
+/// The start of the faults in the period, if they all began together.
+pub(super) fn common_start(assessment: &Assessment) -> Option<Nanos> {
     let from = assessment.standard.from;
     let is_later = |(at, _): &(u64, _)| *at >= from + SAME_TIME;
     (assessment.standard.usual.is_some() && !disturbances(&assessment.actual.run).iter().any(is_later))
@@ -80,8 +81,8 @@ pub(super) fn outcome(assessment: &Assessment, headline: &str) -> String {
     Vec::from_iter(scope.into_iter().chain(sentences)).join(". ")
 }
 
-/// The last step of a report, unless nothing has gone wrong. It follows the step at `latest` (ns).
-pub(super) fn ending_step(run: &Experiment, assessment: &Assessment, latest: u64) -> Option<Draft> {
+/// The last step of a report, unless nothing has gone wrong. It follows the step at `latest`.
+pub(super) fn ending_step(run: &Experiment, assessment: &Assessment, latest: Nanos) -> Option<Draft> {
     let (overall, until) = (assessment.overall(), assessment.until());
     let data = assessment.account.harms.first().filter(|harm| harm.counts_lost_writes());
     let recovered_at = match overall.recovery {

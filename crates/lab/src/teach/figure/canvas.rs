@@ -113,7 +113,7 @@ impl Canvas {
             return false;
         }
         let is_same_size = (area.width, area.height) == (self.options.width, self.options.height);
-        let previous_areas = self.picture.board_area.map(|board| (self.picture.map_area, board));
+        let previous_areas = Some(self.picture.areas());
         let picture = Picture::new(
             &snapshot,
             &Options { previous_areas: previous_areas.filter(|_| is_same_size), ..options.clone() },

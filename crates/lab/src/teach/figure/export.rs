@@ -7,6 +7,7 @@ use serde_json::json;
 use super::block::Block;
 use super::controls::Control;
 use super::numbers;
+use crate::i18n::labeled::Labeled;
 use crate::catalog::declarations::catalog;
 use crate::catalog::import::to_yaml;
 use crate::catalog::redaction::shared_document;
@@ -28,24 +29,24 @@ impl Export {
         Ok(Self { run: Experiment::open(&running_part(scenario))? })
     }
 
-    /// The settings that can become controls, each with its label. The system's key settings come first.
-    pub fn controls(&self) -> Vec<(figure::Control, String)> {
+    /// The settings that can become controls. The system's key settings come first.
+    pub fn controls(&self) -> Vec<Labeled<figure::Control>> {
         let (scenario, algorithm) = (self.run.document(), self.run.instance().algorithm());
         let mut names: Vec<&str> = self.run.capabilities.key_settings.split_whitespace().collect();
         let others = algorithm.params.iter().map(|param| param.id).filter(|id| !names.contains(id));
         names.extend(Vec::from_iter(others).into_iter().chain(COMMON_SETTINGS));
         let offer = |name: &str| {
             let control = figure::Control { set: name.to_owned(), ..figure::Control::default() };
-            Control::new(&control, scenario).map(|shown| (control, shown.label))
+            Control::new(&control, scenario).map(|shown| Labeled { value: control, label: shown.label })
         };
         names.into_iter().filter_map(offer).collect()
     }
 
-    /// The numbers that the figure can show, each with its label.
-    pub fn numbers(&self) -> Vec<(Number, String)> {
+    /// The numbers that the figure can show.
+    pub fn numbers(&self) -> Vec<Labeled<Number>> {
         let offer = |id: &str| {
             let number = Number { of: id.to_owned(), ..Number::default() };
-            numbers::read(&self.run, &number, "").ok().map(|reading| (number, reading.label))
+            numbers::read(&self.run, &number, "").ok().map(|reading| Labeled { value: number, label: reading.label })
         };
         numbers::ids(&self.run).filter_map(offer).collect()
     }

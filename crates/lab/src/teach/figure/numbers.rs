@@ -18,47 +18,61 @@ use crate::run::monitors::lost_writes::{
 use crate::run::monitors::overtaken_writes;
 use crate::run::roles::request_counts;
 
-/// The unit of a share, whose value is a fraction until it is shown.
-const PERCENT: &str = "%";
+/// What a [`Common`] number measures.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Quantity {
+    Count,
+    /// A count of which any value above 0 is bad news.
+    Harm,
+    Milliseconds,
+    /// One server's fraction of all keys or requests, which is shown as a percentage.
+    Share,
+}
 
 /// A number that does not depend on the system's own series.
 struct Common {
     id: &'static str,
     label: &'static str,
-    unit: &'static str,
-    /// Whether any value above 0 is bad news.
-    is_harm: bool,
+    quantity: Quantity,
     value: fn(&Experiment) -> Option<f64>,
-}
-
-const fn count(
-    id: &'static str,
-    label: &'static str,
-    is_harm: bool,
-    value: fn(&Experiment) -> Option<f64>,
-) -> Common {
-    Common { id, label, unit: "", is_harm, value }
 }
 
 const COMMON: [Common; 10] = [
-    count("answered", "figure-answered", false, |run| Some(run.operation_counts().0 as f64)),
-    count("failed", "figure-failed", true, |run| Some(run.operation_counts().1 as f64)),
-    count(LOST_WRITES_SERIES, "figure-lost-writes", true, lost_writes),
-    count("stale_reads", "figure-stale-reads", true, stale_reads),
-    count("ok", "figure-ok", false, |run| Some(run.last_second()).map(|second| second.rate(second.ok))),
-    Common { unit: "ms", ..count("p50", "figure-p50", false, |run| run.last_second().p50) },
-    Common { unit: "ms", ..count("p99", "figure-p99", false, |run| run.last_second().p99) },
-    Common { unit: "ms", ..count("mean", "figure-mean", false, |run| Some(overall_latency(run)?.mean)) },
-    Common { unit: PERCENT, ..count("largest_share", "figure-largest-share", false, largest_key_share) },
-    Common { unit: PERCENT, ..count("busiest_share", "figure-busiest-share", false, largest_request_share) },
+    Common { id: "answered", label: "figure-answered", quantity: Quantity::Count, value: answered },
+    Common { id: "failed", label: "figure-failed", quantity: Quantity::Harm, value: failed },
+    Common { id: LOST_WRITES_SERIES, label: "figure-lost-writes", quantity: Quantity::Harm, value: lost_writes },
+    Common { id: "stale_reads", label: "figure-stale-reads", quantity: Quantity::Harm, value: stale_reads },
+    Common { id: "ok", label: "figure-ok", quantity: Quantity::Count, value: success_rate },
+    Common { id: "p50", label: "figure-p50", quantity: Quantity::Milliseconds, value: |run| run.last_second().p50 },
+    Common { id: "p99", label: "figure-p99", quantity: Quantity::Milliseconds, value: |run| run.last_second().p99 },
+    Common { id: "mean", label: "figure-mean", quantity: Quantity::Milliseconds, value: mean_latency },
+    Common { id: "largest_share", label: "figure-largest-share", quantity: Quantity::Share, value: largest_key_share },
+    Common { id: "busiest_share", label: "figure-busiest-share", quantity: Quantity::Share, value: largest_request_share },
 ];
+
+fn answered(run: &Experiment) -> Option<f64> {
+    Some(run.operation_counts().ok as f64)
+}
+
+fn failed(run: &Experiment) -> Option<f64> {
+    Some(run.operation_counts().failed as f64)
+}
+
+fn success_rate(run: &Experiment) -> Option<f64> {
+    let second = run.last_second();
+    Some(second.rate(second.ok))
+}
+
+fn mean_latency(run: &Experiment) -> Option<f64> {
+    Some(overall_latency(run)?.mean)
+}
 
 fn largest_key_share(run: &Experiment) -> Option<f64> {
     largest_share(&Vec::from_iter(run.simulation.overview().partitioning.shares.iter().map(|it| it.keys)))
 }
 
 fn largest_request_share(run: &Experiment) -> Option<f64> {
-    largest_share(&Vec::from_iter(request_counts(run).into_iter().map(|(_, count)| count)))
+    largest_share(&Vec::from_iter(request_counts(run).into_iter().map(|count| count.requests)))
 }
 
 fn largest_share(counts: &[u64]) -> Option<f64> {
@@ -92,7 +106,7 @@ pub(super) fn ids(run: &Experiment) -> impl Iterator<Item = &'static str> {
         || own.clone().any(|id| id == DROPPED_WRITES_SERIES);
     let has_shares = !request_counts(run).is_empty();
     let applies =
-        move |it: &&Common| (can_lose || it.id != LOST_WRITES_SERIES) && (has_shares || it.unit != PERCENT);
+        move |it: &&Common| (can_lose || it.id != LOST_WRITES_SERIES) && (has_shares || it.quantity != Quantity::Share);
     let common = COMMON.iter().filter(applies).map(|it| it.id);
     common.chain(own.filter(|id| COMMON.iter().all(|it| it.id != *id)))
 }
@@ -120,10 +134,11 @@ pub struct Reading {
 pub(super) fn read(run: &Experiment, number: &Number, path: &str) -> Result<Reading, Problem> {
     let algorithm = run.instance().algorithm();
     // A system may have no shares yet, or none while its servers are down.
-    let applies = |it: &Common| it.unit == PERCENT || ids(run).any(|id| id == it.id);
+    let applies = |it: &Common| it.quantity == Quantity::Share || ids(run).any(|id| id == it.id);
     let common = COMMON.iter().find(|it| it.id == number.of && applies(it));
     let (label, unit, is_share, value) = if let Some(common) = common {
-        (translate(common.label, &[]), common.unit.to_owned(), common.unit == PERCENT, (common.value)(run))
+        let unit = if common.quantity == Quantity::Milliseconds { "ms" } else { "" };
+(translate(common.label, &[]), unit.to_owned(), common.quantity == Quantity::Share, (common.value)(run))
     } else if let Some(index) = algorithm.series.iter().position(|series| series.id == number.of) {
         let series = &algorithm.series[index];
         let unit = labels::series_unit(algorithm, series) + if series.is_counter { "/s" } else { "" };
@@ -136,9 +151,9 @@ pub(super) fn read(run: &Experiment, number: &Number, path: &str) -> Result<Read
     let rounded = |value: f64| {
         format_number(if value.abs() >= 10.0 { value.round() } else { (value * 10.0).round() / 10.0 })
     };
-    let (scale, unit) = if is_share { (100.0, PERCENT.to_owned()) } else { (1.0, unit) };
+    let (scale, unit) = if is_share { (100.0, "%".to_owned()) } else { (1.0, unit) };
     let text = value.map(|value| with_unit(&rounded(scale * value), &or(&number.unit, unit)));
-    let limit = number.limit.or(common.is_some_and(|it| it.is_harm).then_some(0.0));
+    let limit = number.limit.or(common.is_some_and(|it| it.quantity == Quantity::Harm).then_some(0.0));
     Ok(Reading {
         label: or(&number.label, label),
         is_bad: value.zip(limit).is_some_and(|(value, limit)| value > limit),

@@ -5,6 +5,7 @@
 //! notable event to the next.
 
 use netsplit_scenario::{Problems, Scenario};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::{math, small};
 
 use super::parcels::Parcels;
@@ -31,14 +32,14 @@ const LOOKAHEAD_SLICES: usize = 60;
 pub(super) struct Pace {
     pub lookahead: Lookahead,
     plan: PlaybackPlan,
-    /// The time at which the effect of the last fault or action shows (ns), unless there is none.
-    pub last_effect: Option<u64>,
-    /// The time of the first fault or action, and those at which the effect of each start and end shows (ns), in order.
-    stops: Vec<u64>,
+    /// The time at which the effect of the last fault or action shows, unless there is none.
+    pub last_effect: Option<Nanos>,
+    /// The time of the first fault or action, and those at which the effect of each start and end shows, in order.
+    stops: Vec<Nanos>,
     /// The viewing time for which the run still lingers after such an effect (s).
     dwell_seconds: f64,
-    /// The latency of a typical message (ns).
-    pub delay: u64,
+    /// The latency of a typical message.
+    pub delay: Nanos,
     fixed_speed: Option<f64>,
     /// The latest speed, in simulated seconds per second.
     pub speed: f64,
@@ -85,14 +86,14 @@ impl Pace {
         })
     }
 
-    /// Plays `seconds` of viewing time, but not beyond the time `limit` (ns). While the reader `is_reading`, a pause is not
+    /// Plays `seconds` of viewing time, but not beyond the time `limit`. While the reader `is_reading`, a pause is not
     /// skipped.
     pub(super) fn play(
         &mut self,
         run: &mut Experiment,
         parcels: &mut Parcels,
         seconds: f64,
-        limit: u64,
+        limit: Nanos,
         is_reading: bool,
     ) {
         let (start, slow) = (run.now(), self.delay as f64 / 1e9 / FLIGHT_SECONDS);

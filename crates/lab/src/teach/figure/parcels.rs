@@ -2,6 +2,8 @@
 
 use netsplit_checker::{Call, Event};
 use netsplit_protocols::parts::names;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::network::DirectedLink;
 use netsplit_sim::declare::{MessageKind, Role, Shape};
 use netsplit_sim::trace::Kind;
 use netsplit_stage::InFlight;
@@ -39,8 +41,8 @@ impl Parcels {
     }
 
     /// Returns the messages on screen, each with its progress and whether it is lost. A message that does not get through
-    /// takes `delay` (ns) to show that.
-    fn visible(&mut self, run: &Experiment, delay: u64) -> impl Iterator<Item = (&MessageFrame, f64, bool)> {
+    /// takes `delay` to show that.
+    fn visible(&mut self, run: &Experiment, delay: Nanos) -> impl Iterator<Item = (&MessageFrame, f64, bool)> {
         update_frame(run, &mut self.frame, FrameUpdate { messages_only: true, message_ids: false });
         let (now, hidden) = (run.now(), &self.hidden);
         self.frame.messages.iter().filter(|message| !hidden.contains(&message.kind)).filter_map(
@@ -60,8 +62,8 @@ impl Parcels {
         )
     }
 
-    /// Returns the shortest latency among the messages on screen (ns), if there are any.
-    pub(super) fn shortest_flight(&mut self, run: &Experiment, delay: u64) -> Option<u64> {
+    /// Returns the shortest latency among the messages on screen, if there are any.
+    pub(super) fn shortest_flight(&mut self, run: &Experiment, delay: Nanos) -> Option<Nanos> {
         let flight = |message: &MessageFrame| {
             if message.lost || message.is_blocked { delay } else { message.due - message.departed }
         };
@@ -81,10 +83,10 @@ impl Parcels {
         let has_values = visible.len() <= MAX_WITH_VALUES;
         let parcel = |(message, progress, is_lost): (MessageFrame, f64, bool)| {
             let entry = self.legend.get(usize::from(message.kind))?;
-            let kind = MessageKind { label: "", role: entry.role(), shape: entry.shape() };
+            let kind = MessageKind::new("", entry.role(), entry.shape());
             let value = has_values.then(|| self.written_value(run, &message)).flatten().unwrap_or_default();
-            let (ends, sent) = ((message.from, message.to), message.sent);
-            Some(InFlight { ends, sent, progress, kind, name: String::new(), value, is_lost })
+            let ends = DirectedLink::new(message.from, message.to);
+            Some(InFlight { ends, sent: message.sent, progress, kind, name: String::new(), value, is_lost })
         };
         visible.into_iter().filter_map(parcel).collect()
     }

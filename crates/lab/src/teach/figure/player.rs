@@ -5,7 +5,7 @@ use netsplit_scenario::catalogue::NodeUse;
 use netsplit_scenario::figure::{CHART, DIAGRAM, Figure, MESSAGES};
 use netsplit_scenario::{Mode, Problems, Scenario};
 use netsplit_sim::fault::FaultType;
-use netsplit_sim::time::{MILLISECOND, SECOND};
+use netsplit_sim::time::{Nanos, MILLISECOND, SECOND};
 
 use super::block::describe;
 use super::caption::{Line, LiveCaption};
@@ -27,14 +27,14 @@ use crate::teach::story::reading_seconds;
 const MAX_CHECKED_EVENTS: u64 = 200_000;
 /// The most servers and clients. More do not fit into a figure.
 const MAX_NODES: usize = 60;
-/// A figure opens after this much simulated time (ns), or after that many steps of a slow system.
-const WARM_UP: u64 = 2 * SECOND;
+/// A figure opens after this much simulated time, or after that many steps of a slow system.
+const WARM_UP: Nanos = 2 * SECOND;
 const WARM_STEPS: u64 = 4;
 /// A replay begins this many message delays before the reader's last edit.
 const LEAD_DELAYS: u64 = 2;
-/// The times after the opening at which a simulated reader presses a button (ns). They do not fall in step with periodic
+/// The times after the opening at which a simulated reader presses a button. They do not fall in step with periodic
 /// requests or timers.
-pub(super) const PRESS_DELAYS: [u64; 4] =
+pub(super) const PRESS_DELAYS: [Nanos; 4] =
     [SECOND, 130 * MILLISECOND, 1_470 * MILLISECOND, 2_890 * MILLISECOND];
 /// The last picture stays for this long before the run starts again (s).
 const REST_SECONDS: f64 = 2.5;
@@ -55,7 +55,7 @@ pub enum Input {
     /// Presses the button with this index.
     Press(usize),
     /// Gives a control one of its options, both by index.
-    Choose(usize, usize),
+    Choose { control: usize, option: usize },
     /// Crashes or restarts the node with this number.
     Click(u32),
     /// Undoes every press and click.
@@ -108,8 +108,8 @@ impl Player {
         Ok(player)
     }
 
-    /// The time at which the figure begins, and to which it returns from its end (ns).
-    pub(super) fn start_time(&self) -> u64 {
+    /// The time at which the figure begins, and to which it returns from its end.
+    pub(super) fn start_time(&self) -> Nanos {
         let scenario = self.run.document();
         if let Some((time, _)) = self.choices.edits.last() {
             return time.saturating_sub(LEAD_DELAYS * self.pace.delay);
@@ -236,7 +236,7 @@ impl Player {
             Input::Press(index) if index < self.setup.figure.buttons.len() => {
                 choices.edits.push((now, Edit::Button(index)))
             }
-            Input::Choose(control, option)
+            Input::Choose { control, option }
                 if self.controls().get(control).is_some_and(|it| option < it.options.len()) =>
             {
                 choices.options[control] = option;

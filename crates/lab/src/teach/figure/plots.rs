@@ -10,7 +10,7 @@ use netsplit_stage::{Align, Color, Rect, bold, point, rect};
 use super::player::Player;
 use crate::catalog::defaults::hues_are_shards;
 use crate::i18n::numbers::{format_duration, format_number};
-use crate::present::charts::Chart;
+use crate::present::charts::{ChartLine, Chart};
 use crate::present::spacetime::drawing::{AXIS_INTERVALS, Emphasis, Plot};
 use crate::present::spacetime::{MessageArrow, space_time};
 use crate::run::experiment::Experiment;
@@ -35,7 +35,7 @@ pub(super) fn find_chart(run: &Experiment, figure: &Figure) -> Result<Chart, Pro
 /// Smooths a rate. A figure has so few requests that most buckets are empty.
 fn average_over_a_second(chart: &mut Chart) {
     let count = (1_000_000_000 / chart.bucket.max(1)).max(1) as usize;
-    for (_, values) in &mut chart.lines {
+    for ChartLine { values, .. } in &mut chart.lines {
         for last in (0..values.len()).rev() {
             let window = &values[(last + 1).saturating_sub(count)..=last];
             values[last] = values[last].map(|_| window.iter().flatten().sum::<f64>() / window.len() as f64);
@@ -65,7 +65,7 @@ pub(super) fn draw_chart(
 
     drawing.text(point(12.0, 16.0), Align::Left, bold(12.0), Color::INK, &title);
     let mut at = point(bold(12.0).width(&title) + 28.0, 16.0);
-    for (index, (label, _)) in chart.lines.iter().enumerate().filter(|_| chart.lines.len() > 1) {
+    for (index, ChartLine { label, .. }) in chart.lines.iter().enumerate().filter(|_| chart.lines.len() > 1) {
         let needed = TICK_FONT.width(label) + 28.0;
         if at.x + needed > width + 8.0 {
             at = point(12.0, at.y + 16.0);
@@ -76,7 +76,7 @@ pub(super) fn draw_chart(
     }
 
     *highest =
-        chart.lines.iter().flat_map(|(_, values)| values).flatten().copied().fold(highest.max(1.0), f64::max);
+        chart.lines.iter().flat_map(|ChartLine { values, .. }| values).flatten().copied().fold(highest.max(1.0), f64::max);
     let (ticks, end) = (linear_ticks(0.0, *highest, 4), run.duration() as f64);
     let area = rect(48.0, at.y + 16.0, width - 66.0, height - at.y - 40.0);
     let axes = Axes::new(area, Scale::linear(0.0, end), Scale::spanning(&ticks));
@@ -90,7 +90,7 @@ pub(super) fn draw_chart(
         axes.draw_x_label(drawing, time, Align::Center, &label);
     }
     let mut latest = Vec::new();
-    for (index, (label, values)) in chart.lines.iter().enumerate() {
+    for (index, ChartLine { label, values }) in chart.lines.iter().enumerate() {
         let time = |bucket: usize| (bucket + 1) as f64 * chart.bucket as f64;
         let samples: Vec<_> =
             values.iter().enumerate().map(|(bucket, value)| value.map(|it| (time(bucket), it))).collect();

@@ -2,6 +2,7 @@
 
 use netsplit_scenario::figure::Figure;
 use netsplit_scenario::{Action, Duration, Fault, Problem, ProblemMessage, Problems, Scenario, Target};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::fault::FaultType;
 
 use super::controls::Control;
@@ -22,8 +23,8 @@ pub(super) enum Edit {
 pub(super) struct Choices {
     /// The index of each control's option.
     pub options: Vec<usize>,
-    /// The edits with their times (ns), in that order.
-    pub edits: Vec<(u64, Edit)>,
+    /// The edits with their times, in that order.
+    pub edits: Vec<(Nanos, Edit)>,
 }
 
 pub(super) struct Setup {

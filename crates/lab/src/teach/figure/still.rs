@@ -2,7 +2,7 @@
 
 use netsplit_stage::drawing::{Drawing, Paragraph};
 use netsplit_stage::svg::escape;
-use netsplit_stage::{Align, Color, bold, point, rect, regular};
+use netsplit_stage::{Size, Align, Color, bold, point, rect, regular};
 
 use super::canvas::Canvas;
 use super::player::Player;
@@ -50,7 +50,7 @@ pub fn still_svg(player: &mut Player, url: Option<&str>) -> String {
     }
     layers.push((point(0.0, 0.0), drawing.shapes().to_vec()));
 
-    let size = (width, y + FOOTER_HEIGHT / 2.0);
+    let size = Size { width, height: y + FOOTER_HEIGHT / 2.0 };
     let svg =
         poster::document(size, &player.title(), &format!("{}. {caption}", canvas.description()), &layers);
     let link = |url| {

@@ -4,10 +4,11 @@ use netsplit_scenario::catalogue::{NodeUse, TargetKind};
 use netsplit_scenario::lesson::{Lesson, Solution};
 use netsplit_scenario::{Action, Duration, Fault, LinkName, Scenario, Target};
 
+use crate::teach::lesson::solve::SolvedRun;
 use crate::catalog::declarations::catalog;
 use crate::catalog::ids::FaultType;
 use crate::run::experiment::Experiment;
-use crate::teach::lesson::{learner_edits, scenario_at_step, solve, tools};
+use crate::teach::lesson::{Tools, learner_edits, scenario_at_step, solve, tools};
 
 /// A use of one tool with its default amounts, at the start of a step.
 struct Move {
@@ -45,10 +46,10 @@ pub fn alternative_solutions(document: &Scenario, lesson: &Lesson, step_index: u
         nodes.map(|node| node.name.clone()).collect()
     };
     let nodes = Nodes { servers: names(false), clients: names(true) };
-    let (unlocked_tools, _) = tools(lesson, step_index);
+    let Tools { unlocked: unlocked_tools, .. } = tools(lesson, step_index);
     let completes_step = |attempt: &Move| {
         let outcome = open_at_start().and_then(|experiment| solve(experiment, goal, &attempt.solution).ok());
-        outcome.is_some_and(|(solved, met_at)| {
+        outcome.is_some_and(|SolvedRun { experiment: solved, goal_met_at: met_at }| {
             let edits = learner_edits(start.document(), solved.document());
             met_at.is_some() && edits.rule_violation(&unlocked_tools, goal).is_none()
         })

@@ -1,5 +1,6 @@
 //! A learner's work in a lesson: the first answer to each question, and the run that reached each goal.
 
+use netsplit_sim::time::Nanos;
 use netsplit_scenario::lesson::{Lesson, Step};
 use netsplit_scenario::link::{encode_json, extract_json};
 use netsplit_scenario::record::{FieldVisitor, Record};
@@ -19,8 +20,8 @@ pub struct StepRecord {
     pub solution_shown: bool,
     /// The number of faults with which the learner reached the goal.
     pub faults: u32,
-    /// The simulated time from the start of the step to the goal (ns).
-    pub time: u64,
+    /// The simulated time from the start of the step to the goal.
+    pub time: Nanos,
     /// The run at the start of a step that continues the previous step's run.
     pub start: Option<SavedRun>,
     /// The run that reached the goal.
@@ -79,11 +80,11 @@ impl Attempt {
         self.steps.iter().rposition(|step| step.done).map_or(0, |index| index + 1)
     }
 
-    /// The number of questions whose first answer was right, and the number of questions in the lesson.
-    pub fn first_try_score(&self, lesson: &Lesson) -> (usize, usize) {
+    /// Counts the lesson's questions, and those whose first answer was right.
+    pub fn first_try_score(&self, lesson: &Lesson) -> FirstTryScore {
         let records = self.steps.iter().zip(&lesson.steps);
         let right = records.filter(|(record, step)| record.was_right(step) == Some(true)).count();
-        (right, lesson.steps.iter().filter(|step| step.question.is_some()).count())
+        FirstTryScore { right, questions: lesson.steps.iter().filter(|step| step.question.is_some()).count() }
     }
 
     /// Returns the attempt as other people may see it. Its placeholders continue those in the link of the lesson's `document`.
@@ -116,4 +117,11 @@ impl Attempt {
     pub fn decode(text: &str) -> Option<Self> {
         from_value(&json::parse(&extract_json(text).ok()??).ok()?).ok()
     }
+}
+
+/// How many questions a learner got right at once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FirstTryScore {
+    pub right: usize,
+    pub questions: usize,
 }

@@ -3,9 +3,11 @@
 //! The attempt comes from a student, so its claims about goals, faults and times are ignored. Messages are in
 //! English, because only the command line shows them.
 
+use netsplit_sim::time::Nanos;
 use netsplit_scenario::lesson::{Goal, Lesson, Solution};
 use netsplit_scenario::{Cursor, Duration, Scenario};
 
+use crate::teach::lesson::solve::SolvedRun;
 use crate::catalog::declarations::catalog;
 use crate::run::experiment::Experiment;
 use crate::teach::lesson::identity::released_document;
@@ -23,8 +25,8 @@ pub enum StepGrade {
     Solved {
         /// The number of faults that the student injected.
         faults: usize,
-        /// The simulated time from the start of the step to the goal (ns).
-        time: u64,
+        /// The simulated time from the start of the step to the goal.
+        time: Nanos,
     },
     /// The student has not completed the step.
     NotCompleted,
@@ -78,7 +80,7 @@ fn replay_step(
     };
 
     let run = restore(end)?;
-    let faults = check_rules(&start, &run, &tools(lesson, index).0, goal)?;
+    let faults = check_rules(&start, &run, &tools(lesson, index).unlocked, goal)?;
     let start_cursor = start.view.cursor.unwrap_or_default();
     let earliest = earliest_goal_time(&start, &run, goal);
     let rewound = (earliest < start_cursor.time.0).then_some(Cursor { time: Duration(earliest), events: 0 });
@@ -100,7 +102,7 @@ fn check_continued_run(
     start: &Scenario,
 ) -> Result<(), String> {
     let earlier_steps = opening_index..index;
-    let earlier_tools: Vec<&str> = earlier_steps.clone().flat_map(|step| tools(lesson, step).0).collect();
+    let earlier_tools: Vec<&str> = earlier_steps.clone().flat_map(|step| tools(lesson, step).unlocked).collect();
     let fault_limit = lesson.steps[earlier_steps.clone()]
         .iter()
         .try_fold(0, |sum: u32, step| Some(sum.saturating_add(step.goal.as_ref()?.faults?)));
@@ -137,11 +139,11 @@ fn check_rules(before: &Scenario, after: &Scenario, tools: &[&str], goal: &Goal)
     }
 }
 
-/// Plays `run` from the cursor `from`, and returns the time at which it reaches `goal` (ns), if it does.
-fn goal_time(mut run: Scenario, from: Cursor, goal: &Goal) -> Result<Option<u64>, String> {
+/// Plays `run` from the cursor `from`, and returns the time at which it reaches `goal`, if it does.
+fn goal_time(mut run: Scenario, from: Cursor, goal: &Goal) -> Result<Option<Nanos>, String> {
     run.view.cursor = Some(from);
     let outcome = solve(open(&run)?, goal, &Solution::default());
-    outcome.map(|(_, time)| time).map_err(|_| "the goal does not apply to this run".to_owned())
+    outcome.map(|SolvedRun { goal_met_at: time, .. }| time).map_err(|_| "the goal does not apply to this run".to_owned())
 }
 
 fn open(run: &Scenario) -> Result<Experiment, String> {

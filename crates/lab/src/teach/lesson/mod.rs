@@ -32,7 +32,7 @@ use serde_json::{Map, Value};
 
 pub use crate::run::breakpoints::goal::increasing_metric;
 pub use alternatives::alternative_solutions;
-pub use attempt::{Attempt, StepRecord};
+pub use attempt::{FirstTryScore, Attempt, StepRecord};
 pub use conditions::absolute_conditions;
 pub use edits::{LearnerEdits, learner_edits};
 pub use grade::{StepGrade, grade};
@@ -40,7 +40,7 @@ pub use identity::{built_in, built_in_id, content_hash, rules_hash, text_hash};
 pub use netsplit_scenario::lesson::{Answer, Goal, Lesson, Solution, Step, for_grading, from_scenario};
 pub use saved_run::{SavedRun, earliest_goal_time};
 pub use scorm::{scorm_package, scorm_package_for_page};
-pub use solve::{scenario_at_step, solve};
+pub use solve::{SolvedRun, scenario_at_step, solve};
 pub use submission::{RESULT_PARAMETER, Submission};
 pub use validate::{step_warnings, validate_lesson};
 
@@ -79,9 +79,18 @@ fn opens_run(step: &Step) -> bool {
     step.at.is_some() || !step.run.is_empty()
 }
 
-/// The tools that the learner may use in a step, as `(all unlocked so far, newly unlocked by this step)`. In
+/// The tools of a lesson's step.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Tools<'a> {
+    /// All that are unlocked so far.
+    pub unlocked: Vec<&'a str>,
+    /// Those that this step unlocks.
+    pub new: Vec<&'a str>,
+}
+
+/// The tools that the learner may use in a step. In
 /// a lesson with a single step, no tool counts as new.
-pub fn tools(lesson: &Lesson, step_index: usize) -> (Vec<&str>, Vec<&str>) {
+pub fn tools(lesson: &Lesson, step_index: usize) -> Tools<'_> {
     let mut unlocked: Vec<&str> = Vec::new();
     let mut newly_unlocked: Vec<&str> = Vec::new();
     for step in lesson.steps.iter().take(step_index + 1) {
@@ -98,5 +107,5 @@ pub fn tools(lesson: &Lesson, step_index: usize) -> (Vec<&str>, Vec<&str>) {
     if lesson.steps.len() == 1 {
         newly_unlocked.clear();
     }
-    (unlocked, newly_unlocked)
+    Tools { unlocked, new: newly_unlocked }
 }

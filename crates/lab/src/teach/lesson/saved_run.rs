@@ -1,5 +1,6 @@
 //! Saves a learner's run compactly, as its differences from the run that the lesson opened.
 
+use netsplit_sim::time::Nanos;
 use netsplit_scenario::lesson::{Goal, RUN_FIELDS, Solution, step_document};
 use netsplit_scenario::record::{FieldVisitor, Record};
 use netsplit_scenario::{Cursor, Fault, Params, Scenario, to_value, validate};
@@ -51,13 +52,13 @@ impl SavedRun {
     }
 }
 
-/// The simulated time from which `goal` counts (ns), given the run at the `start` of the step and the
+/// The simulated time from which `goal` counts, given the run at the `start` of the step and the
 /// `current` one.
 ///
 /// That is the start of the step, or the learner's earliest edit if they rewound further. Otherwise, rewinding
 /// alone would reach a goal such as "there is a leader". A change of settings affects the whole run, and a
 /// goal that is reached by watching counts at any time.
-pub fn earliest_goal_time(start: &Scenario, current: &Scenario, goal: &Goal) -> u64 {
+pub fn earliest_goal_time(start: &Scenario, current: &Scenario, goal: &Goal) -> Nanos {
     if !start.has_same_system(current) || goal.solution == Solution::default() {
         return 0;
     }

@@ -3,6 +3,7 @@
 use netsplit_scenario::document::View;
 use netsplit_scenario::lesson::{Goal, Lesson, Solution};
 use netsplit_scenario::{Action, Fault, Problem, Problems, Scenario};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
 
 use crate::run::breakpoints::set_goal;
@@ -16,10 +17,16 @@ enum Intervention<'a> {
     HealAll,
 }
 
+/// A run to which a solution has been applied.
+pub struct SolvedRun {
+    pub experiment: Experiment,
+    pub goal_met_at: Option<Nanos>,
+}
+
 /// Applies `solution` and runs until the goal is met or the run ends. The times in the solution are relative
 /// to the experiment's cursor, which must be at the start of the step.
 ///
-/// Returns the experiment, and the time at which the goal was met (ns), if it was.
+/// Returns the experiment, and the time at which the goal was met, if it was.
 ///
 /// # Errors
 /// Fails if part of the solution is invalid, or if the goal names something that the system does not have.
@@ -27,7 +34,7 @@ pub fn solve(
     mut experiment: Experiment,
     goal: &Goal,
     solution: &Solution,
-) -> Result<(Experiment, Option<u64>), Problems> {
+) -> Result<SolvedRun, Problems> {
     let start = experiment.now();
     if let Some(system) = &solution.system {
         let mut scenario = Scenario { view: View::default(), ..experiment.document().clone() };
@@ -54,11 +61,11 @@ pub fn solve(
     let end = experiment.duration();
     run_until(&mut experiment, end);
     let met_at = experiment.stop_conditions().goal_met_at();
-    Ok((experiment, met_at))
+    Ok(SolvedRun { experiment, goal_met_at: met_at })
 }
 
-/// A solution's interventions in time order, each with its delay from the start of the step (ns).
-fn interventions(solution: &Solution) -> Vec<(u64, Intervention<'_>)> {
+/// A solution's interventions in time order, each with its delay from the start of the step.
+fn interventions(solution: &Solution) -> Vec<(Nanos, Intervention<'_>)> {
     let faults = solution.faults.iter().map(|fault| (fault.at.0, Intervention::InjectFault(fault)));
     let actions = solution.actions.iter().map(|action| (action.at.0, Intervention::PerformAction(action)));
     let heal = solution.heal.iter().map(|delay| (delay.0, Intervention::HealAll));
@@ -89,7 +96,7 @@ pub fn scenario_at_step(document: &Scenario, lesson: &Lesson, step_index: usize)
     let mut experiment = Experiment::open(&scenario).ok()?;
     experiment.seek_to_opening();
     for goal in lesson.steps.get(opening_index..step_index)?.iter().filter_map(|step| step.goal.as_ref()) {
-        let Ok((solved, Some(_))) = solve(experiment, goal, &goal.solution) else { return None };
+        let Ok(SolvedRun { experiment: solved, goal_met_at: Some(_) }) = solve(experiment, goal, &goal.solution) else { return None };
         experiment = solved;
     }
     Some(experiment.scenario())

@@ -1,5 +1,6 @@
 //! Checks a lesson for its author: each solution must reach its goal within the rules, and must be necessary.
 
+use netsplit_sim::time::Nanos;
 use netsplit_scenario::lesson::{Lesson, Solution};
 use netsplit_scenario::{Problems, Scenario, json, to_value};
 
@@ -13,18 +14,18 @@ use crate::run::breakpoints::goal::counted_from_cursor;
 use crate::run::breakpoints::{from_specs, metric_value};
 use crate::run::experiment::Experiment;
 use crate::teach::lesson::edits::learner_edits;
-use crate::teach::lesson::solve::{scenario_at_step, solve};
-use crate::teach::lesson::tools;
+use crate::teach::lesson::solve::{SolvedRun, scenario_at_step, solve};
+use crate::teach::lesson::{Tools, tools};
 
 const MAX_WORDS_PER_STEP: usize = 90;
 
 /// The result of validating one step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StepReport {
-    /// The simulated time at which the step begins (ns).
-    pub opens: u64,
-    /// The simulated time at which the solution reaches the goal (ns), if it does.
-    pub reached: Option<u64>,
+    /// The simulated time at which the step begins.
+    pub opens: Nanos,
+    /// The simulated time at which the solution reaches the goal, if it does.
+    pub reached: Option<Nanos>,
     /// One sentence for each problem with the step. Empty if the step is valid.
     pub problems: Vec<String>,
 }
@@ -103,18 +104,18 @@ fn play_step(
     let Some(goal) = &lesson.steps[step_index].goal else { return Ok(()) };
 
     let initial = experiment.document().clone();
-    let (solved, met_at) = solve(experiment, goal, &goal.solution)?;
+    let SolvedRun { experiment: solved, goal_met_at: met_at } = solve(experiment, goal, &goal.solution)?;
     report.reached = met_at;
     if met_at.is_none() {
         report.problems.push(translate("lesson-check-never", &[]));
     }
-    let (unlocked_tools, _) = tools(lesson, step_index);
+    let Tools { unlocked: unlocked_tools, .. } = tools(lesson, step_index);
     report.problems.extend(learner_edits(&initial, solved.document()).rule_violation(&unlocked_tools, goal));
 
     let no_intervention = Solution::default();
     if goal.solution != no_intervention {
         // A goal that is met without the learner's help teaches nothing.
-        if let (_, Some(time)) = solve(open_at_start()?, goal, &no_intervention)? {
+        if let SolvedRun { goal_met_at: Some(time), .. } = solve(open_at_start()?, goal, &no_intervention)? {
             report.problems.push(translate("lesson-check-alone", &[("time", format_time(time))]));
         }
     } else if met_at == Some(report.opens) {

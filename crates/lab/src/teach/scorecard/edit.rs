@@ -2,7 +2,7 @@
 
 use netsplit_scenario::catalogue::{FaultDecl, TargetKind};
 use netsplit_scenario::{Duration, LEADER, Scenario, to_value};
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 use serde_json::{Value, json};
 
 use super::{Scorecard, built_in};
@@ -139,13 +139,13 @@ fn set(target: &mut Value, path: &[String], value: Value) {
 
 impl Scorecard {
     /// The columns that the editor offers, in named groups: those of each built-in scorecard, and then each kind of fault.
-    pub fn column_offers(&self) -> Vec<(String, Vec<Value>)> {
+    pub fn column_offers(&self) -> Vec<ColumnGroup> {
         let of_pattern = |id: &&str| {
             let mut columns = List::Columns.entries(&built_in::document(id)?).to_vec();
             columns.retain(|column| {
                 List::Columns.entries(&self.document).iter().all(|it| it["name"] != column["name"])
             });
-            Some((catalog().pattern(id)?.label.clone(), columns))
+            Some(ColumnGroup { name: catalog().pattern(id)?.label.clone(), columns })
         };
         let start = self.fault_time();
         let lasts = self.rows[0].duration.0.saturating_sub(start).min(2 * start);
@@ -158,14 +158,21 @@ impl Scorecard {
         };
         let kinds =
             catalog().faults.iter().filter(|kind| kind.has_duration && kind.target != TargetKind::Message);
-        let any_fault = (translate("scorecard-any-fault", &[]), kinds.map(of_kind).collect());
+        let any_fault = ColumnGroup { name: translate("scorecard-any-fault", &[]), columns: kinds.map(of_kind).collect() };
         built_in::IDS.iter().filter_map(of_pattern).chain([any_fault]).collect()
     }
 
-    /// The time at which a new column's faults begin (ns): that of the other columns, or else a quarter into the run.
-    fn fault_time(&self) -> u64 {
+    /// The time at which a new column's faults begin: that of the other columns, or else a quarter into the run.
+    fn fault_time(&self) -> Nanos {
         let starts =
             self.cells.iter().flatten().flat_map(|plan| &plan.scenario.faults).map(|fault| fault.at.0);
         starts.filter(|time| *time > 0).min().unwrap_or(self.rows[0].duration.0 / 4)
     }
+}
+
+/// Columns that the editor offers under one heading.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ColumnGroup {
+    pub name: String,
+    pub columns: Vec<Value>,
 }

@@ -5,13 +5,14 @@
 
 use netsplit_protocols::parts::narration::Cost;
 use netsplit_scenario::{Fault, Scenario};
+use netsplit_sim::view::RequestCount;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;
 use serde::{Deserialize, Serialize};
 
+use crate::run::marks::Period;
 use crate::catalog::ids::StringId as _;
 use crate::check::consistency::LINEARIZABLE;
-use crate::check::period::Period;
 use crate::present::harm::outage::longest_gap;
 use crate::present::harm::{Convergence, Experience, Harm, HarmKind, Operations, Standard};
 use crate::run::checker::FindingKind;
@@ -54,7 +55,7 @@ impl Trial {
 
         let mut experience = Experience::open(scenario, MAX_EVENTS)?;
         experience.advance(period.from.saturating_sub(1))?;
-        let before: Map<u32, u64> = request_counts(&experience.run).into_iter().collect();
+        let before: Map<u32, u64> = request_counts(&experience.run).iter().map(|count| (count.node, count.requests)).collect();
         let count = |it: &Experience| leader_count(it.run.simulation.as_ref(), it.run.instance().algorithm());
         let (mut leaders, mut leadership) =
             ([experience.run.leader(), None], count(&experience).map(|_| [0, 0]));
@@ -70,7 +71,7 @@ impl Trial {
             if next < period.to && next + step >= period.to {
                 leaders[1] = experience.run.leader();
             } else if next == period.to {
-                let since = |(node, count): (u32, u64)| {
+                let since = |RequestCount { node, requests: count }| {
                     (node, count.saturating_sub(before.get(&node).copied().unwrap_or(0)))
                 };
                 requests = request_counts(&experience.run).into_iter().map(since).collect();
@@ -154,7 +155,7 @@ impl Measures {
     pub(super) fn of_cell(trial: &Trial, healthy: &Trial) -> Self {
         let relative = Self::new(trial, Some(healthy));
         if relative.worst().is_some_and(Harm::is_about_data)
-            || healthy.experience.run.operation_counts().1 == 0
+            || healthy.experience.run.operation_counts().failed == 0
         {
             return relative;
         }
@@ -198,7 +199,7 @@ impl Measures {
                 Some(harm) if healthy.is_some() => harm.from_ns,
                 _ => period.from + (period.to - period.from) / 4,
             },
-            failed: run.operation_counts().1,
+            failed: run.operation_counts().failed,
             slow_after: standard.slow_after,
             median: percentile(50),
             p99: percentile(99),

@@ -1,7 +1,7 @@
 //! Draws a [`Table`] as a slide.
 
 use netsplit_stage::drawing::{Drawing, Paragraph};
-use netsplit_stage::{Color, Rect, bold, point, rect, regular};
+use netsplit_stage::{Size, Color, Rect, bold, point, rect, regular};
 
 use super::export::mark;
 use super::{Heading, Table};
@@ -9,7 +9,7 @@ use crate::present::export::document::Tone;
 use crate::present::export::poster;
 
 /// The size of a slide (px).
-pub const SIZE: (f64, f64) = (1280.0, 720.0);
+pub const SIZE: Size = Size { width: 1280.0, height: 720.0 };
 const MARGIN: f64 = 40.0;
 const TITLE_HEIGHT: f64 = 56.0;
 const HEADER_HEIGHT: f64 = 70.0;
@@ -25,13 +25,13 @@ pub(super) fn svg(table: &Table) -> String {
     let (left, top) = (MARGIN + NAME_WIDTH, MARGIN + TITLE_HEIGHT + HEADER_HEIGHT);
     let (columns, rows) = (table.columns.len() as f64, table.rows.len() as f64);
     let needed = (left + columns * MIN_CELL.0 + MARGIN, top + rows * MIN_CELL.1 + FOOTER_HEIGHT + MARGIN);
-    let scale = (needed.0 / SIZE.0).max(needed.1 / SIZE.1).max(1.0);
-    let size = (SIZE.0 * scale, SIZE.1 * scale);
-    let width = (size.0 - left - MARGIN) / columns;
-    let height = ((size.1 - top - FOOTER_HEIGHT - MARGIN) / rows).min(MAX_ROW_HEIGHT);
+    let scale = (needed.0 / SIZE.width).max(needed.1 / SIZE.height).max(1.0);
+    let size = Size { width: SIZE.width * scale, height: SIZE.height * scale };
+    let width = (size.width - left - MARGIN) / columns;
+    let height = ((size.height - top - FOOTER_HEIGHT - MARGIN) / rows).min(MAX_ROW_HEIGHT);
 
     let mut drawing = Drawing::default();
-    let line = |y: f64, height: f64| rect(MARGIN + PADDING, y, size.0 - 2.0 * MARGIN - PADDING, height);
+    let line = |y: f64, height: f64| rect(MARGIN + PADDING, y, size.width - 2.0 * MARGIN - PADDING, height);
     drawing.paragraphs(line(MARGIN, TITLE_HEIGHT), &[Paragraph::new(&table.title, bold(32.0), Color::INK)]);
     let method = Paragraph::new(&table.method, regular(14.0), Color::MUTED);
     drawing.paragraphs(line(top + rows * height + PADDING, FOOTER_HEIGHT), &[method]);

@@ -1,5 +1,6 @@
 //! [`Table`]: a scorecard and its outcomes in the active language, as every frontend and export shows them.
 
+use netsplit_sim::time::Nanos;
 use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_scenario::{Compare, Cursor, Duration, Mode, Scenario, Seed, json, to_value};
 use serde::{Deserialize, Serialize};
@@ -21,8 +22,8 @@ use crate::run::roles::servers_and_helpers;
 use crate::run::timeline::faults::fault_description;
 use crate::teach::counterexample::draft::join_list;
 
-/// A cell's figure begins this long before there is something to see (ns). It plays in slow motion.
-const FIGURE_LEAD: u64 = 30 * netsplit_sim::time::MILLISECOND;
+/// A cell's figure begins this long before there is something to see. It plays in slow motion.
+const FIGURE_LEAD: Nanos = 30 * netsplit_sim::time::MILLISECOND;
 
 /// The simulated seconds per second of a figure without faults.
 const FIGURE_SPEED: f64 = 0.5;

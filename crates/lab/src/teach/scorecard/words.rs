@@ -1,5 +1,6 @@
 //! Puts the [`Measures`] of a run into the few words that fit into a cell.
 
+use netsplit_sim::time::Nanos;
 use netsplit_protocols::registry::{Algorithm, Invariant};
 
 use super::measures::{Measures, Share};
@@ -11,8 +12,8 @@ use crate::present::harm::{Harm, HarmKind, Operations};
 use crate::present::narration::statement::format_digits;
 use crate::run::monitors::lost_writes::{LOST_WRITES_SERIES, NO_WRITE_DROPPED};
 
-/// The leaders are only sampled, so a shorter time with two of them is too inexact to show (ns).
-const MIN_SPLIT_BRAIN: u64 = 200 * netsplit_sim::time::MILLISECOND;
+/// The leaders are only sampled, so a shorter time with two of them is too inexact to show.
+const MIN_SPLIT_BRAIN: Nanos = 200 * netsplit_sim::time::MILLISECOND;
 
 /// A harm or a figure, as a message and its number.
 #[derive(Clone, PartialEq, Eq)]

@@ -1,6 +1,7 @@
 //! Scans the event log for *highlights*: events that deserve slow motion, such as faults, elections and
 //! violations.
 
+use netsplit_sim::time::Nanos;
 use netsplit_scenario::Target;
 
 use crate::catalog::declarations::capabilities_of;
@@ -10,16 +11,16 @@ use crate::run::experiment::Experiment;
 use crate::run::recording::records::{LogEvent, LogRecord};
 use crate::run::timeline::entry::Origin;
 
-/// A failed request is not a new highlight if it follows the previous failure within this time (ns).
-const FAILURE_BURST_GAP: u64 = 1_000_000_000;
+/// A failed request is not a new highlight if it follows the previous failure within this time.
+const FAILURE_BURST_GAP: Nanos = 1_000_000_000;
 /// Highlights beyond this number are ignored.
 const MAX_HIGHLIGHTS: usize = 20_000;
 
 /// An event that playback slows down for.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Highlight {
-    /// The simulated time (ns).
-    pub time: u64,
+    /// The simulated time.
+    pub time: Nanos,
     /// A short description for the viewer, such as "an election".
     pub reason: String,
     /// Whether the scenario or the user caused the event. Later highlights then no longer count as repeats of

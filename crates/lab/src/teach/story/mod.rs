@@ -17,8 +17,10 @@ mod stills;
 mod thumbnail;
 
 use netsplit_scenario::{BreakpointSpec, Problems, Scenario};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::{NodeId, small};
 
+use crate::run::marks::EventMark;
 use crate::catalog::declarations::capabilities_of;
 use crate::catalog::defaults::step_interval;
 use crate::check::client_impact::{ClientImpact, client_impact, is_answered_at, outages};
@@ -33,15 +35,15 @@ use planner::{FoundMoment, PlanInput};
 pub use moments::MomentTime;
 pub use planner::opening_time;
 pub use playback::{PlaybackPlan, Segment};
-pub use stills::{STAGE_SIZES, Still, representative_still, stills};
+pub use stills::{StageSize, STAGE_SIZES, Still, representative_still, stills};
 pub use thumbnail::{thumbnail_still, thumbnail_symbol};
 
-/// The lower limit on [`typical_message_delay`] (ns). Playback speeds are proportional to that delay.
-const MIN_MESSAGE_DELAY: u64 = 10_000;
+/// The lower limit on [`typical_message_delay`]. Playback speeds are proportional to that delay.
+const MIN_MESSAGE_DELAY: Nanos = 10_000;
 /// The number of servers whose links are sampled for [`typical_message_delay`].
 const MAX_SAMPLED_SERVERS: usize = 8;
-/// The delay by which a run is paced if its map shows rates instead of single messages (ns).
-const RATE_MAP_DELAY: u64 = 100_000_000;
+/// The delay by which a run is paced if its map shows rates instead of single messages.
+const RATE_MAP_DELAY: Nanos = 100_000_000;
 
 /// Returns the time that it takes to read a caption (s). The caption stays on screen afterward.
 pub fn reading_seconds(caption: &str) -> f64 {
@@ -85,12 +87,12 @@ impl Lookahead {
         })
     }
 
-    /// Plans for a viewer who, from time `from` (ns), waits for all of `conditions` to hold. Playback then
+    /// Plans for a viewer who, from time `from`, waits for all of `conditions` to hold. Playback then
     /// reaches the goal quickly, or reaches the end of the run quickly if the goal is never met.
     ///
     /// Call this before the first [`Self::advance`].
     #[must_use]
-    pub fn with_goal(mut self, from: u64, conditions: &[BreakpointSpec]) -> Self {
+    pub fn with_goal(mut self, from: Nanos, conditions: &[BreakpointSpec]) -> Self {
         self.goal = (!conditions.is_empty()).then(|| GoalWatch::new(from, conditions));
         self
     }
@@ -111,7 +113,7 @@ impl Lookahead {
             self.final_plan = self.build_plan(&experiment, is_complete);
             let (document, checks) = (experiment.document(), experiment.checks());
             let violations = checks.violations().into_iter().chain(checks.invariant_violation_marks());
-            self.violation_times = violations.map(|(_, time)| time).collect();
+            self.violation_times = violations.map(|EventMark { time, .. }| time).collect();
             let opening = self.opening_time().unwrap_or_else(|| default_opening_time(document));
             self.client_impact = Some(client_impact(&experiment, opening.max(document.workload.warm_up.0)));
         }
@@ -124,9 +126,9 @@ impl Lookahead {
         self.experiment = None;
     }
 
-    /// The hidden run's position, as `(time in ns, events)`. Returns `None` once the plan is final.
-    pub fn reached(&self) -> Option<(u64, u64)> {
-        self.experiment.as_ref().map(|experiment| (experiment.now(), experiment.events()))
+    /// How far the hidden run has got. Returns `None` once the plan is final.
+    pub fn reached(&self) -> Option<Reached> {
+        self.experiment.as_ref().map(|experiment| Reached { time: experiment.now(), events: experiment.events() })
     }
 
     /// The time of each of the scenario's moments, as far as it is known.
@@ -134,9 +136,9 @@ impl Lookahead {
         &self.moment_search.times
     }
 
-    /// The time at which playback should start (ns), shortly before the first moment. Returns `None` until
+    /// The time at which playback should start, shortly before the first moment. Returns `None` until
     /// that moment is found.
-    pub fn opening_time(&self) -> Option<u64> {
+    pub fn opening_time(&self) -> Option<Nanos> {
         self.moment_search.first_time().map(opening_time)
     }
 
@@ -151,9 +153,9 @@ impl Lookahead {
         }
     }
 
-    /// The time that best shows the effect of a fault at `since` (ns): the first violation, or else the last new kind of
+    /// The time that best shows the effect of a fault at `since`: the first violation, or else the last new kind of
     /// highlight before the next fault begins or ends.
-    pub(super) fn telling_time(&self, since: u64) -> Option<u64> {
+    pub(super) fn telling_time(&self, since: Nanos) -> Option<u64> {
         let following = self.collector.highlights.iter().filter(|highlight| highlight.time >= since);
         let mut reasons: Vec<&str> = Vec::new();
         let mut latest = None;
@@ -181,7 +183,7 @@ impl Lookahead {
         let mut add_highlight = |time: u64, reason_id: &str| {
             highlights.push(Highlight { time, reason: translate(reason_id, &[]), is_scripted: false });
         };
-        for (_, time) in experiment.checks().violations() {
+        for EventMark { time, .. } in experiment.checks().violations() {
             add_highlight(time, "pace-violation");
         }
         for outage in outages.iter().filter(|outage| is_answered_at(experiment, outage.to)) {
@@ -215,8 +217,15 @@ impl Lookahead {
     }
 }
 
-/// The median one-way latency between servers (ns), or a fixed delay if the map shows no single messages.
-pub(super) fn typical_message_delay(experiment: &Experiment) -> u64 {
+/// How far a run has been simulated.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Reached {
+    pub time: Nanos,
+    pub events: u64,
+}
+
+/// The median one-way latency between servers, or a fixed delay if the map shows no single messages.
+pub(super) fn typical_message_delay(experiment: &Experiment) -> Nanos {
     if capabilities_of(experiment.document()).shows_rates {
         return RATE_MAP_DELAY;
     }

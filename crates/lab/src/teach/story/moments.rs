@@ -8,6 +8,8 @@
 
 use std::slice;
 
+use netsplit_sim::time::Nanos;
+
 use crate::run::breakpoints::spec::from_specs;
 use crate::run::experiment::Experiment;
 
@@ -17,8 +19,8 @@ pub enum MomentTime {
     /// Unknown, because the lookahead has not reached it yet.
     #[default]
     Ahead,
-    /// At this time (ns).
-    At(u64),
+    /// At this time.
+    At(Nanos),
     /// Never, because the run ends first or the condition does not hold in time.
     Never,
     /// Never, because the condition names a metric, fact or message type that the system does not have.
@@ -26,8 +28,8 @@ pub enum MomentTime {
 }
 
 impl MomentTime {
-    /// The time (ns), if the moment is known to occur.
-    pub fn at(self) -> Option<u64> {
+    /// The time, if the moment is known to occur.
+    pub fn at(self) -> Option<Nanos> {
         match self {
             Self::At(time) => Some(time),
             Self::Ahead | Self::Never | Self::Meaningless => None,
@@ -47,8 +49,8 @@ impl MomentSearch {
         Self { times: vec![MomentTime::Ahead; experiment.document().moments.len()], is_armed: false }
     }
 
-    /// The time of the first moment found so far (ns).
-    pub(super) fn first_time(&self) -> Option<u64> {
+    /// The time of the first moment found so far.
+    pub(super) fn first_time(&self) -> Option<Nanos> {
         self.times.iter().find_map(|time| time.at())
     }
 

@@ -15,7 +15,7 @@ use std::ops::Range;
 
 use netsplit_sim::small;
 
-use crate::check::period::Period;
+use crate::run::marks::Period;
 use crate::i18n::text::translate;
 use crate::run::experiment::bookmark::OPENING_LEAD;
 use crate::teach::story::goal::GoalTiming;

@@ -8,6 +8,7 @@
 //! then ds/dx = k. A plan therefore stores the speed as a piecewise linear function of simulated time, whose
 //! slope is at most 1 / `EASE_SECONDS`.
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::math;
 use serde::Serialize;
 
@@ -23,10 +24,10 @@ const STILLS_PER_SLOW_SEGMENT: u64 = 5;
 /// A part of a run that plays at one speed, apart from the transitions at its ends.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Segment {
-    /// The start, in simulated time (ns).
-    pub from: u64,
-    /// The end, in simulated time (ns).
-    pub to: u64,
+    /// The start, in simulated time.
+    pub from: Nanos,
+    /// The end, in simulated time.
+    pub to: Nanos,
     /// The peak speed, in simulated seconds per real second.
     pub speed: f64,
     /// Whether the segment shows an important event in slow motion. Other segments play at normal speed or

@@ -1,7 +1,8 @@
 //! The picture at each moment of a story, and the checks that it has to pass.
 
+use netsplit_sim::time::Nanos;
 use netsplit_scenario::{Moment, Problems, Scenario};
-use netsplit_stage::{Figure, InFlight, Options, Picture, Snapshot, Spotlight};
+use netsplit_stage::{Size, Figure, InFlight, Options, Picture, Snapshot, Spotlight};
 
 use super::moments::MomentSearch;
 use crate::present::export::poster;
@@ -11,13 +12,21 @@ use crate::run::experiment::Experiment;
 
 const EVENT_BUDGET: u64 = 1 << 20;
 
-/// The space that the page gives the map and the board in a story, as `(name, width, height)`. The first is
+/// The space for the map and the board on one kind of screen.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct StageSize {
+    pub name: &'static str,
+    pub width: f64,
+    pub height: f64,
+}
+
+/// The space that the page gives the map and the board in a story. The first is
 /// the desktop size, at which everything in the spotlight must be visible.
-pub const STAGE_SIZES: [(&str, f64, f64); 4] = [
-    ("desktop", 1366.0, 479.0),
-    ("presentation", 960.0, 350.0),
-    ("embed", 720.0, 396.0),
-    ("phone", 390.0, 472.0),
+pub const STAGE_SIZES: [StageSize; 4] = [
+    StageSize { name: "desktop", width: 1366.0, height: 479.0 },
+    StageSize { name: "presentation", width: 960.0, height: 350.0 },
+    StageSize { name: "embed", width: 720.0, height: 396.0 },
+    StageSize { name: "phone", width: 390.0, height: 472.0 },
 ];
 
 /// The stage at one instant, usually a moment of a story.
@@ -25,8 +34,8 @@ pub const STAGE_SIZES: [(&str, f64, f64); 4] = [
 pub struct Still {
     /// The moment's index in the scenario, if the picture shows one.
     pub moment: Option<usize>,
-    /// The simulated time (ns).
-    pub time: u64,
+    /// The simulated time.
+    pub time: Nanos,
     /// The moment's text.
     pub caption: String,
     /// The moment's spotlight.
@@ -79,8 +88,8 @@ fn open(scenario: &Scenario) -> Result<Experiment, Problems> {
     Ok(experiment)
 }
 
-/// Returns the index and the time (ns) of each moment that occurs. Only a condition makes this simulate.
-fn moment_times(scenario: &Scenario) -> Result<Vec<(usize, u64)>, Problems> {
+/// Returns the index and the time of each moment that occurs. Only a condition makes this simulate.
+fn moment_times(scenario: &Scenario) -> Result<Vec<(usize, Nanos)>, Problems> {
     let within_run = |moment: &Moment| moment.at.filter(|at| *at <= scenario.duration).map(|at| at.0);
     let mut times: Vec<Option<u64>> = scenario.moments.iter().map(within_run).collect();
     if scenario.moments.iter().any(|moment| moment.when.is_some()) {
@@ -127,7 +136,7 @@ impl Still {
     }
 
     /// Renders the moment as an SVG file, in which the map and the board have this size.
-    pub fn svg(&self, (width, height): (f64, f64), title: &str) -> String {
+    pub fn svg(&self, Size { width, height }: Size, title: &str) -> String {
         poster::svg(&self.snapshot, &self.options(width, height), &self.messages, title, &self.caption)
     }
 
@@ -135,7 +144,7 @@ impl Still {
     /// callout, and untranslated text. A smaller stage only has to show the subject of the callout.
     pub fn problems(&self) -> Vec<String> {
         let mut problems = Vec::new();
-        for (order, (size, width, height)) in STAGE_SIZES.into_iter().enumerate() {
+        for (order, StageSize { name: size, width, height }) in STAGE_SIZES.into_iter().enumerate() {
             let picture = self.picture(width, height);
             let mut found = picture.problems();
             let is_desktop = order == 0;
@@ -169,7 +178,7 @@ impl Still {
     /// still correct, so these are not among its [problems](Self::problems).
     pub fn crossings(&self) -> Vec<String> {
         let mut crossings = Vec::new();
-        for (size, width, height) in STAGE_SIZES {
+        for StageSize { name: size, width, height } in STAGE_SIZES {
             let found = self.picture(width, height).crossings(&self.snapshot);
             crossings.extend(found.iter().map(|crossing| format!("{size}: {crossing}")));
         }

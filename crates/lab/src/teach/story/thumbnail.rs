@@ -5,6 +5,7 @@ use netsplit_scenario::{Problems, Scenario};
 use netsplit_stage::svg::escape;
 
 use super::stills::{Still, representative_run};
+use crate::teach::lesson::SolvedRun;
 use crate::i18n::text::{invariant_name, translate};
 use crate::present::design::outline;
 use crate::present::export::card;
@@ -86,7 +87,7 @@ fn first_violation(scenario: &Scenario) -> Option<(Experiment, Vec<String>)> {
         experiment.seek(experiment.duration() / SEARCH_STEPS * step);
         experiment.run_checker(CHECKER_STEPS);
         let invariant = experiment.recorder.invariant_violations.first();
-        let anomaly = || Some((experiment.checks().violations().first()?.1, Vec::new()));
+        let anomaly = || Some((experiment.checks().violations().first()?.time, Vec::new()));
         invariant.map(|it| (it.time, it.violation.nodes.clone())).or_else(anomaly)
     })?;
     experiment.seek(time);
@@ -126,7 +127,7 @@ fn last_intervention<'a>(document: &Scenario, lesson: &'a Lesson) -> Option<(&'a
     let index = steps().rposition(intervenes).or_else(|| steps().rposition(|step| step.goal.is_some()))?;
     let step = &lesson.steps[index];
     let goal = step.goal.as_ref()?;
-    let (mut experiment, reached_at) =
+    let SolvedRun { mut experiment, goal_met_at: reached_at } =
         solve(open_step(document, lesson, index)?, goal, &goal.solution).ok()?;
     experiment.seek(step.evidence_time().map(|time| time.0).or(reached_at)?);
     Some((step, experiment))

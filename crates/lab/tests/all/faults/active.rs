@@ -1,5 +1,6 @@
 //! The list of active faults agrees with the timeline's blocks, and with what the simulator does to each node.
 
+use netsplit_lab::present::frame::BadgeFrame;
 use netsplit_lab::{Experiment, FaultBlock, gallery};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_testkit::{documents, for_each_in_parallel, sample, stories};
@@ -23,7 +24,7 @@ fn assert_agreement(experiment: &Experiment, name: &str) {
     let is_listed = |kind: &str| active.iter().any(|block| block.kind == kind);
     let is_comparable = |kind: &str| no_ops.iter().all(|block| block.kind != kind);
     for kind in BADGES.into_iter().filter(|kind| is_comparable(kind)) {
-        let is_shown = frame.nodes.iter().any(|node| node.badges.iter().any(|(badge, _)| badge == kind));
+        let is_shown = frame.nodes.iter().any(|node| node.badges.iter().any(|BadgeFrame { kind: badge, .. }| badge == kind));
         assert_eq!(is_listed(kind), is_shown, "{kind} in {context}");
     }
     assert_eq!(is_listed("partition"), !frame.partitions.is_empty(), "{context}");

@@ -122,16 +122,16 @@ pub(super) fn values(param: &Param) -> Vec<Value> {
     let time = |nanos: f64| json!(format!("{}ns", nanos as u64));
     match param.kind {
         Kind::Bool(default) => vec![json!(!default), json!(default)],
-        Kind::Choice(options) => options.iter().rev().map(|(id, _)| json!(id)).collect(),
-        Kind::Int(default, min, max) => {
+        Kind::Choice(options) => options.iter().rev().map(|id| json!(id)).collect(),
+        Kind::Int { default, min, max } => {
             let numbers = around(default.max(1) as f64, min as f64, max as f64);
             numbers.map(|number| json!((number.ceil() as i64).min(max))).into()
         }
-        Kind::Real(default, min, max) => around(default.max(0.05), min, max).map(Value::from).into(),
-        Kind::Duration(default, min, max) => {
+        Kind::Real { default, min, max } => around(default.max(0.05), min, max).map(Value::from).into(),
+        Kind::Duration { default, min, max } => {
             let typical = if default == 0 { SECOND / 8 } else { default };
             around(typical as f64, min as f64, max as f64).map(time).into()
         }
-        Kind::Distribution(_, max) => vec![time(max.min(37 * MILLISECOND) as f64)],
+        Kind::Distribution { max, .. } => vec![time(max.min(37 * MILLISECOND) as f64)],
     }
 }

@@ -2,7 +2,7 @@
 
 use netsplit_lab::gallery;
 use netsplit_lab::scenario::from_value;
-use netsplit_lab::teach::lesson::{Solution, solve};
+use netsplit_lab::teach::lesson::{SolvedRun, Solution, solve};
 use serde_json::{Value, json};
 
 use super::proof_of_work::double_spend_chance;
@@ -29,7 +29,7 @@ fn a_lost_write_is_visible() {
     );
     let goal = lesson.steps[3].goal.as_ref().expect("a goal");
     let experiment = open_step(document, lesson, 3);
-    let (experiment, _) = solve(experiment, goal, &goal.solution).expect("the edits are valid");
+    let SolvedRun { experiment, .. } = solve(experiment, goal, &goal.solution).expect("the edits are valid");
     let after = experiment.frame().nodes[0].clone();
     let lost = after.unsafe_writes.expect("the writes are lost");
     assert!(
@@ -166,7 +166,7 @@ fn claims_in_the_lessons_hold() {
         let mut goal = lesson.steps[step - 1].goal.clone().expect("a goal");
         goal.when = from_value(&when).expect("conditions");
         let experiment = open_step(document, lesson, step - 1);
-        let (_, reached) = solve(experiment, &goal, &goal.solution).expect("the edits are valid");
+        let SolvedRun { goal_met_at: reached, .. } = solve(experiment, &goal, &goal.solution).expect("the edits are valid");
         assert!(reached.is_some(), "{id} {step}");
     }
 }
@@ -182,7 +182,7 @@ fn check_quorum_and_pre_vote_let_the_cluster_recover() {
         let mut document = document.clone();
         document.system.params.insert("check_quorum".to_owned(), json!(true));
         document.system.params.insert("pre_vote".to_owned(), json!(pre_vote));
-        let (_, reached) =
+        let SolvedRun { goal_met_at: reached, .. } =
             solve(open_step(&document, &lesson, 0), goal, &restart).expect("the edits are valid");
         assert_eq!(reached.is_some(), pre_vote);
     }

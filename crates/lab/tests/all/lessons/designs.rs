@@ -100,7 +100,7 @@ fn the_retry_storm_outlasts_the_fault() {
 #[test]
 fn retries_save_the_orders_but_charge_twice() {
     let experiment = play(6, 10);
-    assert_eq!(experiment.operation_counts().1, 0);
+    assert_eq!(experiment.operation_counts().failed, 0);
     assert!(experiment.design().expect("a design").findings(Finding::ChargedTwice).count() > 1);
 }
 

@@ -1,12 +1,13 @@
 //! Goals that count from the start of their step.
 
+use netsplit_sim::time::Nanos;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::read;
 use netsplit_lab::teach::lesson::{built_in, from_scenario, rules_hash, step_warnings, validate_lesson};
 use serde_json::json;
 
-/// Returns how long it takes to get `metric` above 10 in a step that starts at 5 s (ns), and the step's warnings.
-fn play(metric: &str) -> (u64, Vec<String>) {
+/// Returns how long it takes to get `metric` above 10 in a step that starts at 5 s, and the step's warnings.
+fn play(metric: &str) -> (Nanos, Vec<String>) {
     let step = json!({"text": "Watch.", "at": "5s", "goal": {"text": "Serve", "when": [{"metric": metric, "above": 10}]}});
     let document = json!({"system": {"algorithm": "raft"}, "lesson": {"steps": [step]}});
     let document = read(&document.to_string(), catalog()).expect("valid");

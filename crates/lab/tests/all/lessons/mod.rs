@@ -18,7 +18,7 @@ use std::ops::RangeInclusive;
 
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{Scenario, from_value, read, to_value};
-use netsplit_lab::teach::lesson::{self, Goal, Lesson, Solution, scenario_at_step, solve};
+use netsplit_lab::teach::lesson::{SolvedRun, self, Goal, Lesson, Solution, scenario_at_step, solve};
 use netsplit_lab::{Experiment, gallery};
 use netsplit_testkit::results;
 use serde_json::{Value, json};
@@ -50,7 +50,7 @@ fn open_step(document: &Scenario, lesson: &Lesson, step_index: usize) -> Experim
 /// Plays a step's solution, and returns the run at the time when it reaches the goal.
 fn solve_step(document: &Scenario, lesson: &Lesson, step_index: usize) -> Experiment {
     let goal = lesson.steps[step_index].goal.as_ref().expect("a goal");
-    let (experiment, reached_at) =
+    let SolvedRun { experiment, goal_met_at: reached_at } =
         solve(open_step(document, lesson, step_index), goal, &goal.solution).expect("the edits are valid");
     assert!(reached_at.is_some(), "step {} is not solved", step_index + 1);
     experiment
@@ -90,10 +90,10 @@ fn try_step(document: &Scenario, lesson: &Lesson, step: usize, attempt: &Value) 
     let experiment = open_step(document, lesson, step);
     let initial = experiment.document().clone();
     let attempt: Solution = from_value(attempt).expect("a valid attempt");
-    let (experiment, reached) = solve(experiment, goal, &attempt).expect("the edits are valid");
+    let SolvedRun { experiment, goal_met_at: reached } = solve(experiment, goal, &attempt).expect("the edits are valid");
     let edits = lesson::learner_edits(&initial, experiment.document());
     assert!(edits != lesson::LearnerEdits::default(), "nothing was done: {attempt:?}");
-    (reached.is_some(), edits.rule_violation(&lesson::tools(lesson, step).0, goal))
+    (reached.is_some(), edits.rule_violation(&lesson::tools(lesson, step).unlocked, goal))
 }
 
 /// An attempt that changes these settings of the system or design in a step, counting steps from 1.

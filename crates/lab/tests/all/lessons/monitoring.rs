@@ -1,7 +1,7 @@
 //! The dashboards in the lesson on monitoring show what its answers say.
 
 use netsplit_lab::present::monitoring;
-use netsplit_lab::teach::lesson::solve;
+use netsplit_lab::teach::lesson::{SolvedRun, solve};
 
 use super::{load, open_step};
 
@@ -18,7 +18,7 @@ fn each_dashboard_differs_from_the_truth_as_the_lesson_claims() {
     ];
     for (step, expected_value, expected_truth) in claims {
         let goal = lesson.steps[step - 1].goal.as_ref().expect("a goal");
-        let (run, _) =
+        let SolvedRun { experiment: run, .. } =
             solve(open_step(document, lesson, step - 1), goal, &goal.solution).expect("a solution");
         let dashboard = monitoring::dashboard(&run).expect("a monitored run");
         let panel = dashboard.config().panel;

@@ -1,5 +1,6 @@
 //! The lesson on testing describes what the search and the shrinker really find.
 
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::batch::search::{Query, Search, Violation, goals, shrink};
 use netsplit_lab::check::promises::{DEFAULT_STEP_BUDGET, check_one};
 use netsplit_lab::scenario::Scenario;
@@ -56,7 +57,7 @@ fn the_run_with_eight_faults_has_a_stale_read_at_the_stated_time() {
     let mut experiment = Experiment::open(&step_run(4)).expect("it runs");
     while !experiment.advance(experiment.duration(), u64::MAX).done {}
     let result = check_one(&experiment, PROMISE, DEFAULT_STEP_BUDGET).expect("it is checked");
-    let (_, time) = result.first.expect("a violation");
+    let EventMark { time, .. } = result.first.expect("a violation");
     assert_eq!(time.div_ceil(100_000_000) * 100, u64::from(STALE_READ_BEFORE_MS));
 }
 

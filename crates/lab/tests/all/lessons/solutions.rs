@@ -2,7 +2,7 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::scenario::{Scenario, from_value};
-use netsplit_lab::teach::lesson::{Solution, solve, validate_lesson};
+use netsplit_lab::teach::lesson::{SolvedRun, Solution, solve, validate_lesson};
 use netsplit_lab::teach::story::Lookahead;
 use netsplit_testkit::sample;
 use serde_json::json;
@@ -73,7 +73,7 @@ fn a_time_condition_still_holds_after_a_later_heal() {
     let mut goal = lesson.steps[3].goal.clone().expect("a goal");
     goal.when.push(from_value(&json!({"at": "4500ms"})).expect("a condition"));
     let late_heal: Solution = from_value(&json!({"heal": "1s"})).expect("a solution");
-    let (_, reached_at) =
+    let SolvedRun { goal_met_at: reached_at, .. } =
         solve(open_step(&document, &lesson, 3), &goal, &late_heal).expect("the edits are valid");
     assert!(reached_at.is_some_and(|time| time >= 5_000_000_000), "{reached_at:?}");
 }
@@ -96,7 +96,7 @@ fn no_step_takes_long_to_watch() {
                 lookahead.plan().viewing_seconds(from, to)
             };
             let idle_seconds = viewing_seconds(&experiment, u64::MAX);
-            let (experiment, reached_at) =
+            let SolvedRun { experiment, goal_met_at: reached_at } =
                 solve(experiment, goal, &goal.solution).expect("the edits are valid");
             let solved_seconds = viewing_seconds(&experiment, reached_at.expect("reached"));
             println!("{id} {}: {solved_seconds:.1} s, and {idle_seconds:.1} s when idle", index + 1);

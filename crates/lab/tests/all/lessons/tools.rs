@@ -2,7 +2,7 @@
 
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::read;
-use netsplit_lab::teach::lesson::{self, alternative_solutions, tools};
+use netsplit_lab::teach::lesson::{Tools, self, alternative_solutions, tools};
 use serde_json::{Value, json};
 
 use super::load;
@@ -19,10 +19,10 @@ fn a_step_can_lock_a_tool_and_a_later_step_can_unlock_it() {
     let text = document_with_tools(&[&["crash", "heal"], &["-heal", "restart"], &[], &["heal"]]);
     let document = read(&text, catalog()).expect("a valid lesson");
     let lesson = lesson::from_scenario(&document).expect("a lesson");
-    assert_eq!(tools(&lesson, 0), (vec!["crash", "heal"], vec!["crash", "heal"]));
-    assert_eq!(tools(&lesson, 1), (vec!["crash", "restart"], vec!["restart"]));
-    assert_eq!(tools(&lesson, 2), (vec!["crash", "restart"], vec![]));
-    assert_eq!(tools(&lesson, 3), (vec!["crash", "restart", "heal"], vec!["heal"]));
+    assert_eq!(tools(&lesson, 0), Tools { unlocked: vec!["crash", "heal"], new: vec!["crash", "heal"] });
+    assert_eq!(tools(&lesson, 1), Tools { unlocked: vec!["crash", "restart"], new: vec!["restart"] });
+    assert_eq!(tools(&lesson, 2), Tools { unlocked: vec!["crash", "restart"], new: vec![] });
+    assert_eq!(tools(&lesson, 3), Tools { unlocked: vec!["crash", "restart", "heal"], new: vec!["heal"] });
 }
 
 #[test]

@@ -16,7 +16,7 @@ use crate::kinds::{ms, open, paused_at};
 /// The link between n1 and n2 is cut between these times.
 pub(super) const CUT_MS: u32 = 1500;
 pub(super) const HEAL_MS: u32 = 3000;
-/// A problem's link opens its run this long before the merge (ns).
+/// A problem's link opens its run this long before the merge.
 const LEAD_TIME: Nanos = 10 * MILLISECOND;
 
 /// A replica at one moment.
@@ -71,7 +71,7 @@ fn state(run: &Experiment, node: usize) -> Option<State> {
     // The data types are private to their crate, but a replica's view lists their parts without any translated text.
     let items = run.simulation().observe(NodeId(node as u32), Detail::Full).items;
     let cells = items.into_iter().find_map(|item| match item {
-        Item::Cells("crdt-parts", cells) => Some(cells),
+        Item::Cells { label: "crdt-parts", cells } => Some(cells),
         _ => None,
     });
     Some(State { seen, cells: cells.unwrap_or_default() })

@@ -7,6 +7,7 @@
 mod picture;
 mod run;
 
+use netsplit_sim::time::Nanos;
 use netsplit_lab::i18n::nodes;
 use netsplit_lab::scenario::Scenario;
 use serde::Serialize;
@@ -38,8 +39,8 @@ struct Replication {
 
 pub(super) struct Failover {
     scenario: Scenario,
-    /// The time just before the promotion (ns).
-    cursor: u64,
+    /// The time just before the promotion.
+    cursor: Nanos,
     replication: Replication,
     /// Each server's log after the crash.
     logs: Vec<Writes>,

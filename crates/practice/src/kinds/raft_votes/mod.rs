@@ -6,6 +6,7 @@
 mod picture;
 mod run;
 
+use netsplit_sim::time::Nanos;
 use netsplit_lab::scenario::Scenario;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -21,8 +22,8 @@ const TERM: &str = "term";
 const CANDIDATE_ID: &str = "candidateId";
 const LAST_LOG_INDEX: &str = "lastLogIndex";
 const LAST_LOG_TERM: &str = "lastLogTerm";
-/// A problem's link opens its run this long before the request arrives (ns).
-const LEAD_TIME: u64 = 5_000_000;
+/// A problem's link opens its run this long before the request arrives.
+const LEAD_TIME: Nanos = 5_000_000;
 
 /// A server just before the request arrives.
 #[derive(Clone, Serialize)]

@@ -11,7 +11,7 @@ mod run;
 use std::cell::RefCell;
 
 use netsplit_lab::scenario::Scenario;
-use netsplit_sim::time::{MILLISECOND, SECOND};
+use netsplit_sim::time::{Nanos, MILLISECOND, SECOND};
 use serde_json::{Value, json};
 
 use self::changes::{ATTACKS, Change, SAFE_CHANGES};
@@ -25,8 +25,8 @@ use crate::explanation::{Check, Explanation};
 use crate::question::{Answer, Choice, Field, Input, Question, Table};
 
 const MAX_SCHEDULES: usize = 200;
-/// A problem's link opens its run this long before the first fault (ns).
-const LEAD_TIME: u64 = 50 * MILLISECOND;
+/// A problem's link opens its run this long before the first fault.
+const LEAD_TIME: Nanos = 50 * MILLISECOND;
 
 pub(super) struct ChangedRaft {
     change: &'static Change,

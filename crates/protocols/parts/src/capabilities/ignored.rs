@@ -13,8 +13,8 @@ pub enum Condition<T: 'static = Fact> {
     Off(&'static str),
     /// All of these are.
     AllOff(&'static str),
-    /// This other setting has one of these values.
-    Is(&'static str, &'static str),
+    /// Another setting has one of these values, which are separated by spaces.
+    Is { setting: &'static str, values: &'static str },
     /// Both conditions hold. The first is the explanation.
     Both(&'static Self, &'static Self),
     /// The test passes. The message with this id is the explanation.
@@ -31,7 +31,7 @@ pub enum Fact {
     /// This setting is neither 0 nor false.
     IsOn(&'static str),
     /// None of these settings has this value.
-    NoneIs(&'static str, &'static str),
+    NoneIs { settings: &'static str, value: &'static str },
     /// The part runs one of these algorithms.
     Runs(&'static str),
     /// The part has one node.
@@ -45,7 +45,7 @@ pub enum Fact {
     /// No service consumes from it.
     NoConsumer,
     /// No stream processor that writes to it has this value for this setting.
-    NoWriterWith(&'static str, &'static str),
+    NoWriterWith { setting: &'static str, value: &'static str },
     /// Every request that reaches it is a read, and none is a compensation.
     OnlyReads,
     /// Every request that reaches it is a write.

@@ -42,13 +42,13 @@ pub trait Script: Sync {
     /// Checks what depends on the rest of the script or on the settings, such as the names that a statement uses.
     ///
     /// # Errors
-    /// Returns the index of the first statement that cannot run, or `None` for the initial data, and the reason.
+    /// Returns the first mistake.
     fn check_together(
         &self,
         _settings: &Settings,
         _setup: &str,
         _statements: &[&str],
-    ) -> Result<(), (Option<usize>, Text)> {
+    ) -> Result<(), ScriptError> {
         Ok(())
     }
 
@@ -61,9 +61,8 @@ pub trait Script: Sync {
         Ok(None)
     }
 
-    /// The number of statements at the start that prepare the data, so that a search has to leave them in place. Each
-    /// statement comes with the name of its session's node.
-    fn preamble_length(&self, _statements: &[(&str, &str)]) -> usize {
+    /// The number of statements at the start that prepare the data, so that a search has to leave them in place.
+    fn preamble_length(&self, _statements: &[SessionStatement]) -> usize {
         0
     }
 
@@ -92,12 +91,28 @@ pub trait Script: Sync {
 pub struct WholeScript {
     /// The initial data, if the text has any.
     pub setup: Option<String>,
-    /// Each statement with the name of its session's node, in order.
-    pub statements: Vec<(String, String)>,
+    /// The statements, in order.
+    pub statements: Vec<SessionStatement>,
     /// The settings that the script needs, each with its value as a scenario writes it.
     pub settings: Vec<(&'static str, String)>,
     /// Remarks for the user on how the text was read.
     pub remarks: Vec<Text>,
+}
+
+/// A mistake in a script.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ScriptError {
+    /// The index of the statement, or `None` if the mistake is in the setup.
+    pub statement: Option<usize>,
+    pub message: Text,
+}
+
+/// A statement of a script.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SessionStatement {
+    /// The name of the session's node.
+    pub session: String,
+    pub text: String,
 }
 
 /// A node that runs statements.

@@ -18,7 +18,7 @@ use std::convert::Infallible;
 use std::sync::Arc;
 
 use netsplit_sim::NodeId;
-use netsplit_sim::history::{Cause, Function, Operation, Outcome};
+use netsplit_sim::history::{OutcomeCounts, Cause, Function, Operation, Outcome};
 use netsplit_sim::node::{Action, Context};
 use netsplit_sim::small::{Map, Window};
 use netsplit_sim::time::{MICROSECOND, Nanos};
@@ -28,7 +28,8 @@ use super::config::{ClientConfig, Route};
 use super::generator::{self, Source};
 use super::readers::Readers;
 use super::{ASKING, Answer, ClientMessage, Reply, Request};
-use crate::deadlines::Deadlines;
+pub use self::label::{OpenOperation, ScheduleBacklog};
+use crate::deadlines::{ExpiredAttempt, Deadlines};
 use crate::workload::Arrivals;
 use routing::Redirect;
 use slot_map::SlotMap;
@@ -45,10 +46,10 @@ pub enum ClientTimer {
     Spike(u32),
     /// The oldest attempt in flight may have timed out.
     Deadline,
-    /// The backoff before a retry has ended: `(operation number, attempt)`.
-    Retry(u64, u32),
-    /// The pause after a round of redirects has ended: `(operation number, attempt, redirects so far)`.
-    RedirectPause(u64, u32, u32),
+    /// The backoff before a retry of the operation with this number has ended.
+    Retry { number: u64, attempt: u32 },
+    /// The pause after a round of redirects has ended.
+    RedirectPause { number: u64, attempt: u32, redirects: u32 },
 }
 
 /// The tokens that one retry takes from the retry budget. Each new operation adds `Workload::retry_permille`
@@ -200,10 +201,9 @@ impl Client {
         &self.config
     }
 
-    /// Returns the numbers of `(successful, unsuccessful)` operations since the client started. An unknown
-    /// outcome counts as unsuccessful.
-    pub fn counts(&self) -> (u64, u64) {
-        (self.ok_count, self.failed_count + self.unknown_count)
+    /// Counts the operations that have ended since the client started.
+    pub fn counts(&self) -> OutcomeCounts {
+        OutcomeCounts { ok: self.ok_count, failed: self.failed_count + self.unknown_count }
     }
 
     /// Returns the number of operations in flight.
@@ -293,12 +293,12 @@ impl Client {
                 }
             }
             ClientTimer::Deadline => self.expire_attempts(ctx),
-            ClientTimer::Retry(number, attempt) => {
+            ClientTimer::Retry { number, attempt } => {
                 if self.is_in_phase(number, attempt, Phase::BackingOff) {
                     self.start_attempt(number, ctx);
                 }
             }
-            ClientTimer::RedirectPause(number, attempt, redirects) => {
+            ClientTimer::RedirectPause { number, attempt, redirects } => {
                 let same_pause =
                     self.pending.get(number).is_some_and(|pending| pending.redirects == redirects);
                 if same_pause && self.is_in_phase(number, attempt, Phase::Pausing) {
@@ -311,7 +311,7 @@ impl Client {
     fn expire_attempts(&mut self, ctx: &mut ClientCtx<'_>) {
         self.deadlines.timer_fired();
         let now = ctx.elapsed();
-        while let Some((number, _)) =
+        while let Some(ExpiredAttempt { number, .. }) =
             self.deadlines.pop_due(now, |number, attempt| is_attempt_active(&self.pending, number, attempt))
         {
             self.send_cancel(number, ctx);
@@ -474,7 +474,7 @@ impl Client {
         if self.config.sends_cancel
             && let Some(pending) = self.pending.get(number)
         {
-            ctx.send(pending.target, ClientMessage::Cancel(ctx.me(), number, pending.attempt));
+            ctx.send(pending.target, ClientMessage::Cancel { client: ctx.me(), number, attempt: pending.attempt });
         }
     }
 
@@ -587,7 +587,7 @@ impl Client {
         if backoff == 0 {
             self.start_attempt(number, ctx);
         } else {
-            ctx.set_timer(backoff, ClientTimer::Retry(number, pending.attempt));
+            ctx.set_timer(backoff, ClientTimer::Retry { number, attempt: pending.attempt });
         }
     }
 

@@ -17,7 +17,7 @@ mod readers;
 
 pub use arguments::UNIQUE_ELEMENT;
 pub use config::{ClientConfig, Route};
-pub use driver::{Client, ClientCtx, ClientTimer};
+pub use driver::{OpenOperation, ScheduleBacklog, Client, ClientCtx, ClientTimer};
 pub use generator::is_manual;
 pub(crate) use generator::{FIRST_MANUAL_SERIES, split_operation_number};
 pub use readers::{NearestServers, Readers};
@@ -30,7 +30,6 @@ use netsplit_sim::node::{Context, Message};
 use netsplit_sim::telemetry::{Exchange, status_of};
 use netsplit_sim::time::Nanos;
 
-use crate::declare::message_kind;
 
 /// The name of a note's argument. A client that needs several matching replies writes a note as it accepts them, with
 /// this argument once for each sender. An explanation then names all of them instead of only the last.
@@ -48,8 +47,8 @@ pub struct Request {
     /// A random draw for sampling the service time. Each server applies its own distribution to it, so an
     /// expensive request is expensive on any server.
     ///
-    /// If the servers have [cores](netsplit_sim::composite::set_cores), it is the query time (ns) instead.
-    pub work_draw: u64,
+    /// If the servers have [cores](netsplit_sim::composite::set_cores), it is the query time instead.
+    pub work_draw: Nanos,
     /// The highest [`Reply::session`] that the client has received, or 0. It may instead be [`ASKING`], or,
     /// with [`ClientConfig::sends_timestamps`], the operation's timestamp (µs). With
     /// [`NearestServers::with_fallback`], it holds the servers that the client cannot reach.
@@ -139,8 +138,8 @@ pub enum ClientMessage {
     /// A request to a server.
     Request(Request),
     Reply(Reply),
-    /// Tells a server that the client has stopped waiting: `(client, operation number, attempt)`.
-    Cancel(NodeId, u64, u32),
+    /// Tells a server that the client has stopped waiting for the operation with this number.
+    Cancel { client: NodeId, number: u64, attempt: u32 },
 }
 
 /// The index of [`ClientMessage::Request`] in every system's table of message kinds.
@@ -153,13 +152,13 @@ const CANCEL_KIND: u8 = 2;
 
 /// The request and reply kinds, which start the message table of a system that stores data.
 pub const REQUESTS: &[MessageKind] = &[
-    message_kind("Client request", Role::Client, Shape::Circle),
-    message_kind("Reply", Role::Client, Shape::HollowCircle),
+    MessageKind::new("Client request", Role::Client, Shape::Circle),
+    MessageKind::new("Reply", Role::Client, Shape::HollowCircle),
 ];
 /// Like [`REQUESTS`], for a system whose clients submit jobs.
 pub const JOBS: &[MessageKind] = &[
-    message_kind("Job", Role::Client, Shape::Circle),
-    message_kind("Reply", Role::Client, Shape::HollowCircle),
+    MessageKind::new("Job", Role::Client, Shape::Circle),
+    MessageKind::new("Reply", Role::Client, Shape::HollowCircle),
 ];
 
 impl Message for ClientMessage {
@@ -167,24 +166,24 @@ impl Message for ClientMessage {
         match self {
             Self::Request(_) => REQUEST_KIND,
             Self::Reply(_) => REPLY_KIND,
-            Self::Cancel(..) => CANCEL_KIND,
+            Self::Cancel { .. } => CANCEL_KIND,
         }
     }
     #[inline(never)]
     fn exchange(&self) -> Option<Exchange> {
         let id = generator::attempt_key;
         match self {
-            Self::Request(request) => Some(Exchange::Request(id(request.operation.number, request.attempt))),
+            Self::Request(request) => Some(Exchange::Request { request: id(request.operation.number, request.attempt) }),
             Self::Reply(reply) => {
-                Some(Exchange::Response(id(reply.number, reply.attempt), reply.answer.status()))
+                Some(Exchange::Response { request: id(reply.number, reply.attempt), status: reply.answer.status() })
             }
-            Self::Cancel(..) => None,
+            Self::Cancel { .. } => None,
         }
     }
     // The leading numbers are tags that tell the variants apart. Golden hashes depend on them.
     fn digest(&self) -> u64 {
         match self {
-            Self::Cancel(client, number, attempt) => {
+            Self::Cancel { client, number, attempt } => {
                 digest::of(&[3, u64::from(client.0), *number, u64::from(*attempt)])
             }
             // The timeout is hashed only if the request carries one.

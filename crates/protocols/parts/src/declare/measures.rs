@@ -55,8 +55,8 @@ macro_rules! measures {
             pub const SERIES: &'static [::netsplit_sim::declare::Series] =
                 &[$(::netsplit_sim::declare::Series { id: stringify!($field), ..$series }),*];
 
-            /// Returns `(series id, value)` for each field that is not NaN.
-            pub fn values(&self) -> Vec<(&'static str, f64)> {
+            /// Returns the value of each field that is not NaN.
+            pub fn values(&self) -> Vec<(::netsplit_sim::declare::SeriesId, f64)> {
                 let all = [$((stringify!($field), self.$field)),*];
                 all.into_iter().filter(|(_, value)| !value.is_nan()).collect()
             }

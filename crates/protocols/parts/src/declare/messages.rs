@@ -1,14 +1,9 @@
 //! The [`messages!`](crate::messages) macro, and helpers for building tables of message kinds at compile
 //! time.
 
-use netsplit_sim::declare::{MessageKind, Role, Shape};
+use netsplit_sim::declare::MessageKind;
 
 use super::concat;
-
-/// Describes one kind of message: its display name, color and shape.
-pub const fn message_kind(label: &'static str, role: Role, shape: Shape) -> MessageKind {
-    MessageKind { label, role, shape }
-}
 
 /// Returns the total number of kinds in `tables`.
 pub const fn kind_count(tables: &[&[MessageKind]]) -> usize {
@@ -33,7 +28,7 @@ pub const fn concat_kinds<const N: usize>(tables: &[&[MessageKind]]) -> [Message
 /// Declares a message enum together with the appearance of each variant, and implements `Message` for it.
 ///
 /// Each variant is followed by a colon, a color ([`Role`]) and a [`Shape`]. Name variants as the protocol
-/// does. If the display name contains a space, add it as a string.
+/// does. If the display name contains a space, add it as a string. End a heartbeat's line with `(heartbeat)`.
 ///
 /// The macro generates `KINDS`, the table for [`Algorithm::messages`](crate::record::Algorithm::messages),
 /// and `place()`, which returns a message's index in that table. The digest hashes the whole message.
@@ -96,7 +91,7 @@ macro_rules! messages {
             $variant:ident
             $(($($part:ty),* $(,)?))?
             $({$($(#[$field_doc:meta])* $field:ident: $type:ty),* $(,)?})?
-            : $([$nested_type:ty])? $($role:ident $shape:ident $($label:literal)?)?
+            : $([$nested_type:ty])? $($role:ident $shape:ident $($label:literal)? $(($purpose:ident))?)?
         ),* $(,)?
     } by hand) => {
         $(#[$about])*
@@ -108,7 +103,7 @@ macro_rules! messages {
         impl $name {
             /// The kinds of each variant.
             const TABLES: &'static [&'static [::netsplit_sim::declare::MessageKind]] =
-                &[$($crate::messages!(@kinds $variant $([$nested_type])? $($role $shape $($label)?)?)),*];
+                &[$($crate::messages!(@kinds $variant $([$nested_type])? $($role $shape $($label)? $(; $purpose)?)?)),*];
 
             /// The name and appearance of each kind of message.
             pub const KINDS: &'static [::netsplit_sim::declare::MessageKind] =
@@ -130,15 +125,15 @@ macro_rules! messages {
         }
     };
     (@kinds $variant:ident [$nested_type:ty]) => { <$nested_type>::KINDS };
-    (@kinds $variant:ident $role:ident $shape:ident) => {
-        $crate::messages!(@kinds $variant $role $shape (stringify!($variant)))
+    (@kinds $variant:ident $role:ident $shape:ident $(; $purpose:ident)?) => {
+        $crate::messages!(@kinds $variant $role $shape (stringify!($variant)) $(; $purpose)?)
     };
-    (@kinds $variant:ident $role:ident $shape:ident $label:expr) => {
-        &[$crate::declare::message_kind(
+    (@kinds $variant:ident $role:ident $shape:ident $label:expr $(; $purpose:ident)?) => {
+        &[::netsplit_sim::declare::MessageKind::new(
             $label,
             ::netsplit_sim::declare::Role::$role,
             ::netsplit_sim::declare::Shape::$shape,
-        )]
+        )$(.$purpose())?]
     };
 }
 

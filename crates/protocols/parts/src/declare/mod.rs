@@ -15,7 +15,7 @@ mod parameters;
 mod roles;
 
 pub use measures::{gauge, share, total};
-pub use messages::{concat_kinds, kind_count, kind_offsets, message_kind};
+pub use messages::{concat_kinds, kind_count, kind_offsets};
 pub use parameters::{Parameter, Setting, choice, count, distribution, duration, integer, real, switch};
 pub use roles::Role;
 

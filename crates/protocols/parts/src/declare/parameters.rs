@@ -107,22 +107,22 @@ impl<T: Setting> Parameter<T> {
 
 /// Declares a duration in nanoseconds.
 pub const fn duration(default: Nanos, min: Nanos, max: Nanos) -> Parameter<Nanos> {
-    Parameter::new(Kind::Duration(default, min, max))
+    Parameter::new(Kind::Duration { default, min, max })
 }
 
 /// Declares a nonnegative integer.
 pub const fn count<T: Unsigned>(default: u64, min: u64, max: u64) -> Parameter<T> {
-    Parameter::new(Kind::Int(default as i64, min as i64, max as i64))
+    Parameter::new(Kind::Int { default: default as i64, min: min as i64, max: max as i64 })
 }
 
 /// Declares an integer that may be negative.
 pub const fn integer(default: i64, min: i64, max: i64) -> Parameter<i64> {
-    Parameter::new(Kind::Int(default, min, max))
+    Parameter::new(Kind::Int { default, min, max })
 }
 
 /// Declares a floating-point number.
 pub const fn real(default: f64, min: f64, max: f64) -> Parameter<f64> {
-    Parameter::new(Kind::Real(default, min, max))
+    Parameter::new(Kind::Real { default, min, max })
 }
 
 /// Declares an on/off switch.
@@ -132,13 +132,13 @@ pub const fn switch(default: bool) -> Parameter<bool> {
 
 /// Declares a distribution of durations. `max` limits each of the distribution's own parameters.
 pub const fn distribution(default: DefaultDistribution, max: Nanos) -> Parameter<Distribution> {
-    Parameter::new(Kind::Distribution(default, max))
+    Parameter::new(Kind::Distribution { default, max })
 }
 
-/// Declares a choice among `(id, label)` options of a [`choices!`](crate::choices) enum. The first is the
+/// Declares a choice among some options of a [`choices!`](crate::choices) enum. The first is the
 /// default.
-pub const fn choice<T: Setting>(options: &'static [(&'static str, &'static str)]) -> Parameter<T> {
-    Parameter::new(Kind::Choice(options))
+pub const fn choice<T: Setting>(ids: &'static [&'static str]) -> Parameter<T> {
+    Parameter::new(Kind::Choice(ids))
 }
 
 /// Declares a system's parameters as a struct with one field per parameter. The field's name is the
@@ -230,7 +230,7 @@ macro_rules! choices {
         impl $name {
             /// A parameter that selects one of the variants.
             #[allow(dead_code, reason = "a parameter may offer only some of the options")]
-            pub const OPTION: $crate::declare::Parameter<Self> = $crate::declare::choice(&[$(($id, "")),*]);
+            pub const OPTION: $crate::declare::Parameter<Self> = $crate::declare::choice(&[$($id),*]);
 
             /// Returns the option that documents call `id`.
             pub fn named(id: &str) -> Option<Self> {

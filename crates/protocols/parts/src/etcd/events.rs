@@ -40,7 +40,7 @@ impl Server {
         self.begin_event();
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(Etcd::Raft(message)) => {
                 self.submit(Input::Message(from, message), ctx);
             }
@@ -60,7 +60,7 @@ impl Server {
                 self.keep_alive(KeepAliveRequest { client, via: from, lease }, ctx);
             }
             Envelope::Server(Etcd::ForwardedKeepAlive(client, lease, Some(ttl))) => {
-                say(client, Etcd::Session(SessionMessage::KeepAliveResponse(lease, ttl)), ctx);
+                say(client, Etcd::Session(SessionMessage::KeepAliveResponse { lease, ttl }), ctx);
             }
             Envelope::Server(Etcd::Session(talk)) => self.handle_talk(from, talk, ctx),
             Envelope::Server(Etcd::Dial(is_reply)) => self.peer_connected(from, is_reply, ctx),

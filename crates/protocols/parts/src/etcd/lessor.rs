@@ -115,7 +115,7 @@ impl Server {
         if keep_alive.via == self.replica.me() {
             say(
                 keep_alive.client,
-                Etcd::Session(SessionMessage::KeepAliveResponse(keep_alive.lease, ttl)),
+                Etcd::Session(SessionMessage::KeepAliveResponse { lease: keep_alive.lease, ttl }),
                 ctx,
             );
         } else {

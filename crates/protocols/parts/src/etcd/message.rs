@@ -14,22 +14,22 @@ use crate::raft::{Command, Entry, Payload, Raft};
 /// A message between a member and a watch or lock client.
 #[derive(Clone, Debug)]
 pub enum SessionMessage {
-    /// A client's request: (request number, kind, lease id or the TTL to grant).
-    Request(u64, Kind, u64),
-    /// The reply to a request: (request number, result, store revision).
-    Response(u64, CommandResult, u64),
+    /// A client's request. Its `argument` is the id of a lease, or the TTL to grant.
+    Request { number: u64, kind: Kind, argument: u64 },
+    /// The reply to a request, with the store's revision.
+    Response { number: u64, result: CommandResult, revision: u64 },
     /// A client's keep-alive for a lease.
     KeepAlive(u64),
-    /// The reply to a keep-alive: (lease, TTL in ns). A TTL of 0 means that the lease no longer exists.
-    KeepAliveResponse(u64, Nanos),
-    /// Creates a watch: (watch id, key or `None` for all keys, start revision or 0 for now).
-    Watch(u32, Option<u64>, u64),
+    /// The reply to a keep-alive. As in etcd's API, a TTL of 0 says that the lease no longer exists.
+    KeepAliveResponse { lease: u64, ttl: Nanos },
+    /// Creates a watch on one key, or on all. As in etcd's API, the start revision 0 is the current one.
+    Watch { watch: u32, key: Option<u64>, start_revision: u64 },
     /// Requests a progress notification for a watch.
     WatchProgressRequest(u32),
-    /// Events for a watch: (watch id, exclusive start revision, inclusive end revision, events).
-    WatchEvents(u32, u64, u64, Arc<[Event]>),
-    /// Cancels a watch: (watch id, compact revision, or 0 if the reason is not compaction).
-    Compacted(u32, u64),
+    /// The events for a watch, from the revisions after one and through another.
+    WatchEvents { watch: u32, after: u64, through: u64, events: Arc<[Event]> },
+    /// Cancels a watch. As in etcd's API, the revision is 0 if the reason is not compaction.
+    Compacted { watch: u32, compact_revision: u64 },
 }
 
 messages! {
@@ -37,7 +37,7 @@ messages! {
     enum SessionMessageKind {
         Request: Client Square "Lease or transaction",
         Answer: Client HollowSquare,
-        KeepAlive: Gossip HollowCircle "Lease keep-alive",
+        KeepAlive: Gossip HollowCircle "Lease keep-alive" (heartbeat),
         Watch: Gossip Diamond,
         WatchEvents: Gossip Pill "Watch events",
     } by hand
@@ -50,30 +50,30 @@ impl SessionMessage {
     /// Returns the message's index in [`Self::KINDS`].
     fn place(&self) -> u8 {
         let kind = match self {
-            Self::Request(..) => SessionMessageKind::Request,
-            Self::Response(..) => SessionMessageKind::Answer,
-            Self::KeepAlive(_) | Self::KeepAliveResponse(..) => SessionMessageKind::KeepAlive,
-            Self::Watch(..) | Self::WatchProgressRequest(_) => SessionMessageKind::Watch,
-            Self::WatchEvents(..) | Self::Compacted(..) => SessionMessageKind::WatchEvents,
+            Self::Request { .. } => SessionMessageKind::Request,
+            Self::Response { .. } => SessionMessageKind::Answer,
+            Self::KeepAlive(_) | Self::KeepAliveResponse { .. } => SessionMessageKind::KeepAlive,
+            Self::Watch { .. } | Self::WatchProgressRequest(_) => SessionMessageKind::Watch,
+            Self::WatchEvents { .. } | Self::Compacted { .. } => SessionMessageKind::WatchEvents,
         };
         kind.place()
     }
 
     fn digest(&self) -> u64 {
         match self {
-            Self::Request(number, kind, lease) => digest::of(&[1, *number, *kind as u64, *lease]),
-            Self::Response(number, done, revision) => digest::of(&[2, *number, done.digest(), *revision]),
+            Self::Request { number, kind, argument: lease } => digest::of(&[1, *number, *kind as u64, *lease]),
+            Self::Response { number, result: done, revision } => digest::of(&[2, *number, done.digest(), *revision]),
             Self::KeepAlive(lease) => digest::of(&[3, *lease]),
-            Self::KeepAliveResponse(lease, ttl) => digest::of(&[4, *lease, *ttl]),
-            Self::Watch(watch_id, key, from) => {
+            Self::KeepAliveResponse { lease, ttl } => digest::of(&[4, *lease, *ttl]),
+            Self::Watch { watch: watch_id, key, start_revision: from } => {
                 digest::of(&[5, u64::from(*watch_id), key.map_or(0, |key| key + 1), *from])
             }
             Self::WatchProgressRequest(watch_id) => digest::of(&[6, u64::from(*watch_id)]),
-            Self::WatchEvents(watch_id, after, until, events) => Digest::new()
+            Self::WatchEvents { watch: watch_id, after, through: until, events } => Digest::new()
                 .all([7, u64::from(*watch_id), *after, *until])
                 .all(events.iter().map(Event::digest))
                 .end(),
-            Self::Compacted(watch_id, revision) => digest::of(&[8, u64::from(*watch_id), *revision]),
+            Self::Compacted { watch: watch_id, compact_revision: revision } => digest::of(&[8, u64::from(*watch_id), *revision]),
         }
     }
 }
@@ -91,7 +91,7 @@ messages! {
         ReadIndexResponse(u64, u64): Vote Hexagon "ReadIndex",
         /// A keep-alive forwarded to the leader: (client, lease, `None`). The reply carries the TTL, or 0 if
         /// the lease no longer exists.
-        ForwardedKeepAlive(NodeId, u64, Option<Nanos>): Gossip HollowSquare "Forwarded keep-alive",
+        ForwardedKeepAlive(NodeId, u64, Option<Nanos>): Gossip HollowSquare "Forwarded keep-alive" (heartbeat),
         /// A message between a member and a watch or lock client.
         Session(SessionMessage): [SessionMessage],
         /// A restarted member connects to a peer (false), and the peer accepts (true).
@@ -123,7 +123,7 @@ impl Message for Etcd {
     fn bytes(&self) -> u32 {
         match self {
             Self::Raft(message) => message.bytes(),
-            Self::Session(SessionMessage::WatchEvents(.., events)) => 64 + 40 * events.len() as u32,
+            Self::Session(SessionMessage::WatchEvents { events, .. }) => 64 + 40 * events.len() as u32,
             _ => 64,
         }
     }

@@ -6,7 +6,7 @@
 use netsplit_sim::view::Text;
 
 use crate::etcd::Server;
-use crate::narration::{Decision, NarrationContext, Reason};
+use crate::narration::{QuorumTally, Decision, NarrationContext, Reason};
 use crate::raft::narration::{self as raft, RaftSettings};
 
 /// Raft's waits that assume that a server without a working disk keeps running and sending heartbeats.
@@ -68,7 +68,7 @@ pub fn waits<'a>(
         }
         match wait.tally {
             _ if !RAFT_DISK_WAITS.contains(&wait.text.id) => waits.push(wait),
-            Some((have, need)) if have < need => {
+            Some(QuorumTally { received: have, needed: need }) if have < need => {
                 waits.push(counted(Reason::blocking(Text::new("why-etcd-no-disks")), have as usize));
             }
             _ => {}

@@ -13,8 +13,8 @@
 use std::sync::Arc;
 
 use netsplit_sim::NodeId;
-use netsplit_sim::core::NodeMeta;
-use netsplit_sim::history::{Cause, Function, Operation};
+use netsplit_sim::core::{KeepaliveTimeout, NodeMeta};
+use netsplit_sim::history::{Conditional, Cause, Function, Operation};
 use netsplit_sim::node::Context;
 use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
@@ -72,10 +72,10 @@ pub enum SessionTimer {
 /// Something that a member did during the current event, recorded for the invariant checker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MemberAction {
-    /// A linearizable read arrived: (client, number).
-    ReadArrived(NodeId, u64),
-    /// A linearizable read was answered: (client, number, revision).
-    ReadAnswered(NodeId, u64, u64),
+    /// A linearizable read arrived.
+    ReadArrived { client: NodeId, number: u64 },
+    /// A linearizable read was answered.
+    ReadAnswered { client: NodeId, number: u64, revision: u64 },
     /// A write was acknowledged at this revision.
     Acknowledged(u64),
     /// This lease was revoked as expired, although it was still valid on this leader's clock.
@@ -102,7 +102,7 @@ pub struct Server {
     /// The index of the last entry applied to the store.
     pub applied: u64,
     /// The highest index that an earlier incarnation applied, and the revision at that index.
-    applied_before_crash: DisplayOnly<(u64, u64)>,
+    applied_before_crash: DisplayOnly<AppliedState>,
     /// Pending requests by id, with their arrival time and sender.
     pub(super) waiting: Map<u64, (Nanos, Requester)>,
     /// Proposals that wait until a leader is known.
@@ -129,6 +129,13 @@ pub struct Server {
     pub recent_actions: Vec<MemberAction>,
     /// The changes applied during the current event.
     pub recent_changes: Vec<Event>,
+}
+
+/// How far a member has applied its log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default, PartialOrd, Ord)]
+ struct AppliedState {
+    pub index: u64,
+    pub revision: u64,
 }
 
 /// Runs `run` in a context that wraps the consensus module's messages and timers.
@@ -173,14 +180,17 @@ impl Server {
         meta.workers = 1;
         meta.sync_time = self.config.sync.clone();
         // `ConnReadTimeout` and `ConnWriteTimeout` (server/etcdserver/api/rafthttp/peer.go, v3.5).
-        meta.keepalive_timeouts = vec![(role, 5 * SECOND)];
+        meta.keepalive_timeouts = vec![KeepaliveTimeout { peer_role: role, timeout: 5 * SECOND }];
     }
+
+    fn applied_state(&self) -> AppliedState {
+ AppliedState { index: self.applied, revision: self.store.revision }
+}
 
     /// Remembers the progress of the `crashed` incarnation for [`Self::displayed_revision`].
     pub fn keep_display_state(&mut self, crashed: &Self) {
         self.replica.keep_display_state(&crashed.replica);
-        self.applied_before_crash.0 =
-            crashed.applied_before_crash.0.max((crashed.applied, crashed.store.revision));
+        *self.applied_before_crash = crashed.applied_state().max(*crashed.applied_before_crash);
     }
 
     /// Returns the cluster's revision for display. It includes what members had applied before they crashed, unless the
@@ -188,8 +198,8 @@ impl Server {
     pub fn displayed_revision<'a>(members: impl Iterator<Item = &'a Self> + Clone) -> u64 {
         let group: Vec<_> = members.clone().map(|member| &member.replica).collect();
         let commit = group.iter().map(|replica| replica.displayed_commit(&group)).max().unwrap_or(0);
-        let states = members.flat_map(|it| [(it.applied, it.store.revision), it.applied_before_crash.0]);
-        states.filter(|(index, _)| *index <= commit).max().map_or(0, |(_, revision)| revision)
+        let states = members.flat_map(|it| [it.applied_state(), *it.applied_before_crash]);
+        states.filter(|state| state.index <= commit).max().map_or(0, |state| state.revision)
     }
 
     /// Returns the number of open watches.
@@ -280,7 +290,7 @@ impl Server {
 
     pub(super) fn handle_talk(&mut self, from: NodeId, talk: SessionMessage, ctx: &mut EtcdCtx<'_>) {
         match talk {
-            SessionMessage::Request(number, kind, argument) => {
+            SessionMessage::Request { number, kind, argument } => {
                 self.handle_session_request(from, number, kind, argument, ctx)
             }
             SessionMessage::KeepAlive(lease) => {
@@ -292,12 +302,12 @@ impl Server {
                     self.keep_alive(KeepAliveRequest { client: from, via: self.replica.me(), lease }, ctx);
                 }
             }
-            SessionMessage::Watch(watch_id, key, start) => self.watch(from, watch_id, key, start, ctx),
+            SessionMessage::Watch { watch: watch_id, key, start_revision: start } => self.watch(from, watch_id, key, start, ctx),
             SessionMessage::WatchProgressRequest(watch_id) => self.progress(from, watch_id, ctx),
-            SessionMessage::Response(..)
-            | SessionMessage::KeepAliveResponse(..)
-            | SessionMessage::WatchEvents(..)
-            | SessionMessage::Compacted(..) => {}
+            SessionMessage::Response { .. }
+            | SessionMessage::KeepAliveResponse { .. }
+            | SessionMessage::WatchEvents { .. }
+            | SessionMessage::Compacted { .. } => {}
         }
     }
 
@@ -372,10 +382,10 @@ impl Server {
             Requester::Client(request) => {
                 self.recent_actions.push(MemberAction::Acknowledged(self.store.revision));
                 let compared = request.operation.function == Function::Cas;
-                request.reply(Answer::Ok(compared.then_some(u64::from(done.ok))), ctx);
+                request.reply(Answer::Ok(Conditional::applied_if(done.ok).encode().filter(|_| compared)), ctx);
             }
             Requester::Session(client, number) => {
-                let answer = SessionMessage::Response(number, done, self.store.revision);
+                let answer = SessionMessage::Response { number, result: done, revision: self.store.revision };
                 say(client, Etcd::Session(answer), ctx);
             }
         }

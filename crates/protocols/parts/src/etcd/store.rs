@@ -96,7 +96,7 @@ pub struct CommandResult {
     pub ok: bool,
     /// The id of a granted lease, or the preceding lock key. `None` for the first key in the lock's queue.
     pub found: Option<u64>,
-    /// The new lease's time to live, as granted (ns).
+    /// The new lease's time to live, as granted.
     pub ttl: Nanos,
 }
 
@@ -115,8 +115,8 @@ pub struct Store {
     pub compacted: u64,
     /// The keys that currently exist.
     pub keys: Map<u64, KeyValue>,
-    /// The leases, with their time to live (ns).
-    pub leases: Map<u64, Nanos>,
+    /// The leases, with their time to live.
+    pub leases: Map<Nanos, Nanos>,
     /// Digest of all events so far.
     pub(crate) events_digest: u64,
     history: Chunked<Event>,

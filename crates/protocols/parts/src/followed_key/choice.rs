@@ -79,7 +79,7 @@ fn operation_key(action: &Action) -> Option<u64> {
 fn affected_key(core: &Core, faults: &[&Fault], key_count: u64, holders_of: &dyn Fn(u64) -> Vec<u32>) -> u64 {
     let mut key = 0;
     for fault in faults {
-        if let FaultKind::HotKey(hot_key, _) = fault.kind {
+        if let FaultKind::HotKey { key: hot_key, .. } = fault.kind {
             key = hot_key;
             continue;
         }

@@ -20,7 +20,7 @@ use netsplit_sim::text;
 use crate::client::Client;
 use crate::names::format_key;
 use choice::Choice;
-pub use requests::{RequestKind, RequestLog, RequestStatus, TrackedRequest};
+pub use requests::{RequestId, RequestKind, RequestLog, RequestStatus, TrackedRequest};
 
 /// The key that a scene follows.
 pub struct FollowedKey<'a> {
@@ -99,7 +99,7 @@ impl<'a> FollowedKey<'a> {
 
     /// Describes a node's part: whether it is a replica of the key or coordinates its request, and the number of hints
     /// that it stores for another node.
-    pub fn role(&self, node: u32, request: Option<&TrackedRequest>, hints: Option<(usize, u32)>) -> Note {
+    pub fn role(&self, node: u32, request: Option<&TrackedRequest>, hints: Option<StoredHints>) -> Note {
         let coordinates = self.is_featured && request.is_some_and(|request| request.coordinator == node);
         let role = match (self.is_featured_on(node), coordinates) {
             (true, true) => "both",
@@ -108,7 +108,7 @@ impl<'a> FollowedKey<'a> {
             (false, false) => "none",
         };
         let key = format_key(self.key);
-        let text = match (role, hints.map(|(count, target)| (count, self.context.name(target)))) {
+        let text = match (role, hints.map(|StoredHints { count, recipient: target }| (count, self.context.name(target)))) {
             ("none", None) => String::new(),
             ("none", Some((count, target))) => text!("scene-key-hints-for", count = count, node = target),
             (_, None) => text!("scene-key-role", role = role, key = key),
@@ -137,4 +137,11 @@ impl<'a> FollowedKey<'a> {
             Marker::pointer(position, text!("scene-key-marker", key = format_key(self.key))).id("key")
         })
     }
+}
+
+/// The hints that a node stores for a replica that is unreachable.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct StoredHints {
+    pub count: usize,
+    pub recipient: u32,
 }

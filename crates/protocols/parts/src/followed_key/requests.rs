@@ -72,8 +72,9 @@ impl RequestLog {
     /// Records the start of the request `id`, which the coordinator has received from the sender.
     pub fn begin(
         &mut self,
-        (key, id): (u64, u64),
-        (sender, coordinator): (NodeId, NodeId),
+        RequestId { key, id }: RequestId,
+        sender: NodeId,
+ coordinator: NodeId,
         kind: RequestKind,
         now: DisplayOnly<Nanos>,
     ) {
@@ -86,24 +87,24 @@ impl RequestLog {
             responded: Vec::new(),
             counted: 0,
             id,
-            began: now.0,
+            began: *now,
         };
         self.0.insert(key, request);
     }
 
-    fn find(&mut self, (key, id): (u64, u64)) -> Option<&mut TrackedRequest> {
+    fn find(&mut self, RequestId { key, id }: RequestId) -> Option<&mut TrackedRequest> {
         self.0.get_mut(&key).filter(|request| request.id == id)
     }
 
-    /// Records that a request, given by its key and id, was sent to a node.
-    pub fn contact(&mut self, request: (u64, u64), node: NodeId) {
+    /// Records that a request was sent to a node.
+    pub fn contact(&mut self, request: RequestId, node: NodeId) {
         if let Some(request) = self.find(request).filter(|request| !request.contacted.contains(&node.0)) {
             request.contacted.push(node.0);
         }
     }
 
     /// Records a node's response, and whether it counts toward the quorum.
-    pub fn respond(&mut self, request: (u64, u64), node: NodeId, counts: bool) {
+    pub fn respond(&mut self, request: RequestId, node: NodeId, counts: bool) {
         if let Some(request) = self.find(request).filter(|request| !request.responded.contains(&node.0)) {
             request.responded.push(node.0);
             if counts {
@@ -113,7 +114,7 @@ impl RequestLog {
     }
 
     /// Records a request's outcome, unless it already has one.
-    pub fn finish(&mut self, request: (u64, u64), status: RequestStatus) {
+    pub fn finish(&mut self, request: RequestId, status: RequestStatus) {
         if let Some(request) = self.find(request).filter(|request| request.status == RequestStatus::Open) {
             request.status = status;
         }
@@ -138,6 +139,14 @@ impl RequestLog {
         }
         Some(latest)
     }
+}
+
+/// Identifies a request in a [`RequestLog`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RequestId {
+    pub key: u64,
+    /// The coordinator's number for the request.
+    pub id: u64,
 }
 
 impl TrackedRequest {

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use netsplit_sim::small::Map;
 
 use super::GeneratedValue;
-use crate::capabilities::Capabilities;
+use crate::capabilities::{KeyPrefix, Capabilities};
 use crate::client::{FIRST_MANUAL_SERIES, split_operation_number};
 use crate::operations::Model;
 use crate::record::Algorithm;
@@ -93,8 +93,8 @@ impl Naming {
             Some(Model::Set) => (PEOPLE, GROCERIES),
             Some(_) => (PEOPLE, CITIES),
         };
-        let prefix = capabilities.key_prefixes.iter().find(|(id, _)| *id == algorithm.id);
-        let keys = prefix.map_or(words, |(_, prefix)| std::slice::from_ref(prefix));
+        let prefix = capabilities.key_prefixes.iter().find(|KeyPrefix { algorithm: id, .. }| *id == algorithm.id);
+        let keys = prefix.map_or(words, |KeyPrefix { prefix, .. }| std::slice::from_ref(prefix));
         Self { keys, values, clients: clients.into(), writes: Some(Rc::default()), is_counting: false }
     }
 

@@ -84,8 +84,8 @@ pub struct Reason {
     pub lists: Vec<(&'static str, Vec<u32>)>,
     /// The deadlines of the waiting nodes.
     pub countdowns: Vec<Countdown>,
-    /// The numbers of `(received, needed)` votes, replies or replicas.
-    pub tally: Option<(u64, u64)>,
+    /// The votes, replies or replicas so far.
+    pub tally: Option<QuorumTally>,
     /// The id of the parameter behind the rule.
     pub setting: Option<String>,
     /// The settings that could remove the harm that it does.
@@ -185,7 +185,7 @@ impl Reason {
     /// Says how many votes, replies or replicas the waiting nodes have and need, as `$have` and `$need`.
     #[must_use]
     pub fn tally(self, have: u64, need: u64) -> Self {
-        Self { tally: Some((have, need)), ..self }
+        Self { tally: Some(QuorumTally { received: have, needed: need }), ..self }
     }
 
     /// Names the parameter behind the rule. It is shown under the product's name for it, and `$value` is its value.
@@ -249,4 +249,11 @@ impl Reason {
     pub fn at_most_degrading(self) -> Self {
         if self.kind == ReasonKind::Blocking { Self { kind: ReasonKind::Degrading, ..self } } else { self }
     }
+}
+
+/// The progress toward a quorum.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct QuorumTally {
+    pub received: u64,
+    pub needed: u64,
 }

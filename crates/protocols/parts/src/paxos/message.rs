@@ -75,8 +75,13 @@ impl Value {
     }
 }
 
-/// An accepted proposal: `(slot, ballot, value)`.
-pub type Accepted = (u64, Ballot, Value);
+/// An accepted proposal.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Accepted {
+    pub slot: u64,
+    pub ballot: Ballot,
+    pub value: Value,
+}
 
 // Each variant ends with the color and shape in which it is drawn. `by hand` means that `Message` is
 // implemented below instead of by the macro.
@@ -126,7 +131,7 @@ messages! {
             ballot: Ballot,
             /// The slot up to which the log is decided.
             chosen: u64,
-        }: Append HollowSquare,
+        }: Append HollowSquare (heartbeat),
         /// Requests the decided values from this slot on.
         Learn(u64): Data Hexagon,
         /// The reply to `Learn`: `(first slot, consecutive decided values)`.
@@ -144,7 +149,7 @@ impl Message for Paxos {
             Self::Prepare { ballot, from } => digest.add(*ballot).add(*from),
             Self::Promise { ballot, accepted } => digest
                 .add(*ballot)
-                .all(accepted.iter().flat_map(|(slot, ballot, value)| [*slot, *ballot, value.digest()])),
+                .all(accepted.iter().flat_map(|Accepted { slot, ballot, value }| [*slot, *ballot, value.digest()])),
             Self::Accept { ballot, slot, value, chosen } => {
                 digest.add(*ballot).add(*slot).add(value.digest()).add(*chosen)
             }
@@ -184,8 +189,8 @@ pub struct Disk {
 pub enum Write {
     /// Promises a ballot.
     Promise(Ballot),
-    /// Accepts `(slot, ballot, value)`, which also promises the ballot.
-    Accept(u64, Ballot, Value),
+    /// Accepts a proposal, which also promises its ballot.
+    Accept { slot: u64, ballot: Ballot, value: Value },
     /// Marks the accepted values up to this slot as chosen.
     Chosen(u64),
 }
@@ -195,7 +200,7 @@ impl Storage for Disk {
     fn apply(&mut self, write: Write) {
         match write {
             Write::Promise(ballot) => self.promised = self.promised.max(ballot),
-            Write::Accept(slot, ballot, value) => {
+            Write::Accept { slot, ballot, value } => {
                 if ballot != CHOSEN {
                     self.promised = self.promised.max(ballot);
                 }

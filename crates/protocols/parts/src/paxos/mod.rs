@@ -14,9 +14,9 @@ mod replica;
 pub mod views;
 mod watch;
 
-pub use message::{Ballot, CHOSEN, Command, Disk, Paxos, Value, Write, ballot, ballot_name};
-pub use replica::{Config, PaxosCtx, Replica, Role, Timer, nodes_in, set_of};
-pub use watch::{ChosenValues, Watch};
+pub use message::{Accepted, Ballot, CHOSEN, Command, Disk, Paxos, Value, Write, ballot, ballot_name};
+pub use replica::{TimeoutRange, Config, PaxosCtx, Replica, Role, Timer, nodes_in, set_of};
+pub use watch::{Acceptance, ChosenValues, Watch};
 
 use crate::choices;
 

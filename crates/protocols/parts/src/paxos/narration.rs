@@ -194,9 +194,10 @@ impl<'a> Log<'a> {
 
     /// Describes an election timeout that is too short for the promises or the heartbeats to arrive.
     fn short_timeout(&self) -> Option<Reason> {
-        let (_, replica) = self.running.iter().max_by_key(|(_, it)| it.config.election.0)?;
+        let shortest_timeout = |replica: &Replica| replica.config.election.map_or(0, |range| range.min);
+        let (_, replica) = self.running.iter().max_by_key(|(_, replica)| shortest_timeout(replica))?;
         let (Quorum { voters, working, .. }, config) = (&self.quorum, &replica.config);
-        let timeout = config.election.0;
+        let timeout = shortest_timeout(replica);
         let late =
             self.context.late_quorum("why-paxos-log-late-promises", working, self.quorum.majority(), timeout);
         late.or_else(|| {

@@ -20,7 +20,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 use super::PlantedBug;
-use super::message::{Ballot, CHOSEN, Command, Disk, Paxos, Value, Write, ballot, ballot_name, round_of};
+use super::message::{Accepted, Ballot, CHOSEN, Command, Disk, Paxos, Value, Write, ballot, ballot_name, round_of};
 use crate::chunked::Chunked;
 use crate::durable::Durable;
 
@@ -31,15 +31,21 @@ const MAX_LEARN_BATCH: usize = 64;
 /// Settings that all nodes share.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// The `(min, max)` election timeout. With a maximum of 0, a replica only campaigns when its host calls
-    /// [`Replica::prepare`].
-    pub election: (Nanos, Nanos),
+    /// The election timeout. Without one, a replica only campaigns when its host calls [`Replica::prepare`].
+    pub election: Option<TimeoutRange>,
     /// The interval between heartbeats.
     pub heartbeat: Nanos,
     /// The maximum number of undecided slots that a leader may have in flight.
     pub window: u64,
     /// The planted bug, if any.
     pub planted_bug: PlantedBug,
+}
+
+/// The bounds of a random timeout.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TimeoutRange {
+    pub min: Nanos,
+    pub max: Nanos,
 }
 
 /// A replica's timers.
@@ -130,9 +136,9 @@ pub struct Replica {
     election_timer_count: u64,
     /// The election timer, as `(elapsed time when it was set, timeout)`.
     pub(crate) armed_election_timer: (Nanos, Nanos),
-    /// The first slot whose decision the leader withholds from other nodes, or `u64::MAX` for none. The host
+    /// The first slot whose decision the leader withholds from other nodes, if any. The host
     /// sets it, for example during a commit wait.
-    pub first_withheld_slot: u64,
+    pub first_withheld_slot: Option<u64>,
     /// Non-voting nodes to which the leader also announces decisions.
     pub learners: Vec<NodeId>,
     is_member: bool,
@@ -171,7 +177,7 @@ impl Replica {
             election_timer: None,
             election_timer_count: 0,
             armed_election_timer: (0, 0),
-            first_withheld_slot: u64::MAX,
+            first_withheld_slot: None,
             learners: Vec::new(),
             is_member: true,
             change_pending: false,
@@ -198,7 +204,7 @@ impl Replica {
 
     /// Returns the last slot that a leader reports as decided; see [`Self::first_withheld_slot`].
     fn announced(&self) -> u64 {
-        self.decided().min(self.first_withheld_slot - 1)
+        self.first_withheld_slot.map_or(self.decided(), |slot| self.decided().min(slot - 1))
     }
 
     /// Returns the number of voting members.
@@ -292,10 +298,7 @@ impl Replica {
         if let Some(timer) = self.election_timer.take() {
             ctx.cancel(timer);
         }
-        let (min, max) = self.config.election;
-        if max == 0 {
-            return;
-        }
+        let Some(TimeoutRange { min, max }) = self.config.election else { return };
         self.election_timer_count += 1;
         let timeout =
             Distribution::Uniform { min, max }.sample(ctx.draw(ELECTION, self.election_timer_count));
@@ -369,13 +372,13 @@ impl Replica {
         &mut self,
         from: NodeId,
         ballot: Ballot,
-        accepted: &[(u64, Ballot, Value)],
+        accepted: &[Accepted],
         ctx: &mut PaxosCtx<'_>,
     ) {
         if self.role != Role::Preparing || ballot != self.ballot || !self.is_voter(from) {
             return;
         }
-        for (slot, ballot, value) in accepted {
+        for Accepted { slot, ballot, value } in accepted {
             let highest_reported = self.reported.get(slot).map(|(reported, _)| *reported);
             // Adopt the value that was accepted in the highest ballot (P2c in "Paxos Made Simple").
             let keeps_first = self.config.planted_bug == PlantedBug::AdoptsFirstValue;
@@ -458,7 +461,7 @@ impl Replica {
     fn accept(&mut self, slot: u64, ballot: Ballot, value: Value, ctx: &mut PaxosCtx<'_>) {
         self.accepted.insert(slot, (ballot, value));
         self.changed_slots.push(slot);
-        self.write(Write::Accept(slot, ballot, value), ctx);
+        self.write(Write::Accept { slot, ballot, value }, ctx);
     }
 
     fn propose_in_slot(&mut self, slot: u64, value: Value, ctx: &mut PaxosCtx<'_>) {
@@ -576,9 +579,9 @@ impl Replica {
                 self.promised = ballot;
                 self.write(Write::Promise(ballot), ctx);
                 let decided = (first..=self.decided())
-                    .filter_map(|slot| Some((slot, CHOSEN, *self.chosen.get(slot as usize - 1)?)));
+                    .filter_map(|slot| Some(Accepted { slot, ballot: CHOSEN, value: *self.chosen.get(slot as usize - 1)? }));
                 let undecided =
-                    self.accepted.range_from(&first).map(|(slot, (ballot, value))| (*slot, *ballot, *value));
+                    self.accepted.range_from(&first).map(|(slot, (ballot, value))| Accepted { slot: *slot, ballot: *ballot, value: *value });
                 let accepted = decided.chain(undecided).collect();
                 // Give the proposer time to finish before competing with it.
                 self.reset_election_timer(ctx);

@@ -3,9 +3,9 @@
 //! The *host* is the node that embeds the replica. Strings such as `"role-leader"` are Fluent ids. A *fact*
 //! is a labeled value in the view, and a *hue* is an index into the color palette.
 
-use netsplit_sim::history::Function;
+use netsplit_sim::history::{Conditional, Function};
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{Body, Cell, Detail, Item, Mark, NodeView, StoredData, localized};
+use netsplit_sim::view::{TableRow, Body, Cell, Detail, Item, Mark, NodeView, StoredData, localized};
 
 use super::message::{Ballot, CHOSEN, Command, Value, ballot_name, round_of};
 use super::replica::{Replica, Role};
@@ -16,7 +16,7 @@ const VISIBLE_SLOTS: u64 = 8;
 
 /// Returns a fact with the number of writes that a full disk is blocking, or `None` if there are none.
 pub fn refused_writes_fact(count: usize) -> Option<Item> {
-    (count > 0).then(|| Item::Fact("paxos-refused-writes", count.to_string()))
+    (count > 0).then(|| Item::fact("paxos-refused-writes", count.to_string()))
 }
 
 /// Formats a ballot as the value of a fact. Unlike [`ballot_name`], it localizes the "none" of ballot 0.
@@ -44,7 +44,7 @@ pub fn log_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeV
     let (timer_started, timeout) = replica.armed_election_timer;
     if status.up && replica.role != Role::Leading && timeout > 0 {
         let remaining = timeout.saturating_sub(status.elapsed.saturating_sub(timer_started));
-        view.items.push(Item::Timer("paxos-timer", remaining, timeout));
+        view.items.push(Item::Timer { label: "paxos-timer", remaining, total: timeout });
     }
     let last = replica.accepted.keys().last().copied().unwrap_or(0).max(replica.decided());
     let visible_slots = (last + 1).saturating_sub(VISIBLE_SLOTS).max(1)..=last;
@@ -56,15 +56,15 @@ pub fn log_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeV
         let label = if value.command == Command::Noop { "×".to_owned() } else { round.to_string() };
         Cell { label, hue: round as u32, solid: ballot == CHOSEN }
     });
-    view.items.push(Item::Cells("paxos-log", cells.collect()));
-    view.items.push(Item::Fact(
+    view.items.push(Item::Cells { label: "paxos-log", cells: cells.collect() });
+    view.items.push(Item::fact(
         "paxos-decided",
         localized("phrase-part-of-total", &[("part", &replica.decided()), ("total", &last)]),
     ));
     if detail == Detail::Full {
-        view.items.push(Item::Fact("paxos-promised", ballot_label(replica.promised)));
+        view.items.push(Item::fact("paxos-promised", ballot_label(replica.promised)));
         if status.up {
-            view.items.push(Item::Fact("paxos-order-lost", replica.skipped_commands.to_string()));
+            view.items.push(Item::fact("paxos-order-lost", replica.skipped_commands.to_string()));
             view.items.extend(refused_writes_fact(replica.refused_writes()));
         }
         let rows = visible_slots.filter_map(|slot| {
@@ -82,16 +82,16 @@ pub fn log_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeV
                     with_state(&format!("{key} = {}", names::format_value(operation.value)))
                 }
             };
-            Some((slot.to_string(), description, round_of(value.origin) as u32))
+            Some(TableRow { name: slot.to_string(), value: description, hue: round_of(value.origin) as u32 })
         });
-        view.items.push(Item::Table("paxos-log", rows.collect()));
+        view.items.push(Item::Table { label: "paxos-log", rows: rows.collect() });
     }
     view
 }
 
 /// Returns the ballot and value that a replica has in `slot`. The ballot is [`CHOSEN`] if the slot is
 /// decided.
-pub fn slot_value(replica: &Replica, slot: u64) -> Option<(u64, Value)> {
+pub fn slot_value(replica: &Replica, slot: u64) -> Option<(Ballot, Value)> {
     match replica.chosen.get(slot as usize - 1) {
         Some(value) => Some((CHOSEN, *value)),
         None => replica.accepted.get(&slot).copied(),
@@ -108,7 +108,7 @@ pub fn written_data(values: impl Iterator<Item = Value>) -> StoredData {
         // `Fresh` excludes duplicates, and a compare-and-set answers 1 if it succeeded.
         if matches!(
             (operation.function, applied),
-            (Function::Write, Applied::Fresh(_)) | (Function::Cas, Applied::Fresh(Some(1)))
+            (Function::Write, Applied::Fresh(_)) | (Function::Cas, Applied::Fresh(Conditional::APPLIED))
         ) {
             writes.push((operation.key, operation.value));
         }

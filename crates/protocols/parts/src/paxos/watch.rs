@@ -31,17 +31,14 @@ struct Slot {
 impl ChosenValues {
     /// Records an acceptor's state, and returns a violation of `paxos_validity` or `paxos_chosen` if it finds
     /// one.
-    ///
-    /// Each item of `accepted` is `(slot, ballot, value, acknowledged)`. A vote only counts once the acceptor
-    /// has acknowledged it.
     pub fn observe(
         &mut self,
         member_count: usize,
         node: NodeId,
-        accepted: impl Iterator<Item = (u64, Ballot, Value, bool)>,
+        accepted: impl Iterator<Item = Acceptance>,
     ) -> Option<Violation> {
         let mut violation = None;
-        for (slot, ballot, value, acknowledged) in accepted {
+        for Acceptance { slot, ballot, value, is_acknowledged: acknowledged } in accepted {
             if self.slots.get(slot).is_none() {
                 self.slots.add(slot, Slot::default());
             }
@@ -93,6 +90,16 @@ impl ChosenValues {
             }
         }
     }
+}
+
+/// A proposal that an acceptor has accepted.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Acceptance {
+    pub slot: u64,
+    pub ballot: Ballot,
+    pub value: Value,
+    /// Whether the acceptor has said so. Only then does its vote count.
+    pub is_acknowledged: bool,
 }
 
 /// The watch's progress in checking one node.
@@ -165,7 +172,7 @@ impl Watch {
         let votes = unobserved.filter_map(|change| {
             let slot = replica.changed_slots.get(change)?;
             let (ballot, value) = replica.accepted.get(slot).filter(|(ballot, _)| *ballot != CHOSEN)?;
-            Some((*slot, *ballot, *value, replica.voted.get(slot) == Some(ballot)))
+            Some(Acceptance { slot: *slot, ballot: *ballot, value: *value, is_acknowledged: replica.voted.get(slot) == Some(ballot) })
         });
         // Run every check, because each updates its own state. Report the first violation that is new.
         let violations = [

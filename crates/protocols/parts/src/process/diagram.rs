@@ -3,7 +3,7 @@
 
 use netsplit_sim::chunked::Chunked;
 use netsplit_sim::node::Message;
-use netsplit_sim::scene::space_time::{Arrow, Delivery, Event, Sample, SpaceTime, Symbol};
+use netsplit_sim::scene::space_time::{LanePoint, Arrow, Delivery, Event, Sample, SpaceTime, Symbol};
 use netsplit_sim::scene::{Board, Group, Layout, NodeLabel, Scene, SceneContext, Tone};
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{NodeId, small, text};
@@ -23,13 +23,27 @@ fn recent<T: Copy>(journal: &Chunked<T>) -> impl Iterator<Item = &T> {
     (journal.len().saturating_sub(RECENT_ENTRIES)..).map_while(|index| journal.get(index))
 }
 
-/// Returns the latest events of all processes in order, as `(lane, time, event)`.
-pub fn recent_events<P: Process>(hosts: &[Host<P>]) -> Vec<(usize, Nanos, P::Event)> {
+/// An event of the process with this lane.
+#[derive(Clone, Copy, Debug)]
+pub struct LaneEvent<E> {
+    pub lane: usize,
+    pub time: Nanos,
+    pub event: E,
+}
+
+impl<E> LaneEvent<E> {
+    pub fn point(&self) -> LanePoint {
+ LanePoint { lane: self.lane, position: self.time }
+}
+}
+
+/// Returns the latest events of all processes, in order.
+pub fn recent_events<P: Process>(hosts: &[Host<P>]) -> Vec<LaneEvent<P::Event>> {
     let mut events = Vec::new();
     for (lane, host) in hosts.iter().enumerate() {
-        events.extend(recent(host.events()).map(|&(at, event)| (lane, at, event)));
+        events.extend(recent(host.events()).map(|&(time, event)| LaneEvent { lane, time, event }));
     }
-    small::sort_by_key(&mut events, |(_, at, _)| *at);
+    small::sort_by_key(&mut events, |event| event.time);
     events
 }
 
@@ -63,25 +77,25 @@ fn transmissions<P: Process>(
     context: &SceneContext<'_>,
 ) -> [Option<Arrow>; 2] {
     let (link, sequence) = (&receiver.state.outbox.links[from.index()], sent.segment.sequence);
-    let arrow = |start, end| Arrow::new((from.index(), start), (sent.peer.index(), end));
+    let arrow = |start, end| Arrow::new(LanePoint { lane: from.index(), position: start }, LanePoint { lane: sent.peer.index(), position: end });
     let receipt =
         recent(&receiver.state.received).find(|it| (it.peer, it.segment.sequence) == (from, sequence));
     let arrival = match (receipt, link.early.get(&sequence)) {
-        (Some(receipt), _) => Some(arrow(receipt.segment.sent_at.0, receipt.at)),
+        (Some(receipt), _) => Some(arrow(*receipt.segment.sent_at, receipt.at)),
         (_, Some(early)) => {
-            Some(arrow(early.sent_at.0, context.now()).delivery(Delivery::InFlight(ALMOST_THERE)))
+            Some(arrow(*early.sent_at, context.now()).delivery(Delivery::InFlight(ALMOST_THERE)))
         }
         _ if link.has_received(sequence) => return [None, None],
         _ => None,
     };
-    let is_first_pending = arrival.as_ref().is_none_or(|arrival| arrival.from.1 != sent.at);
+    let is_first_pending = arrival.as_ref().is_none_or(|arrival| arrival.from.position != sent.at);
     let kind = Packet::Data(sent.segment).kind();
     [is_first_pending.then(|| pending_arrow(from, sent.peer, sent.at, kind, context)), arrival]
 }
 
 /// Returns the arrow of a message that has not arrived. It is lost unless the network still has it.
 pub fn pending_arrow(from: NodeId, to: NodeId, sent: Nanos, kind: u8, context: &SceneContext<'_>) -> Arrow {
-    let arrow = |end| Arrow::new((from.index(), sent), (to.index(), end));
+    let arrow = |end| Arrow::new(LanePoint { lane: from.index(), position: sent }, LanePoint { lane: to.index(), position: end });
     match context.core.in_flight().find(|it| (it.from, it.to, it.sent, it.kind) == (from, to, sent, kind)) {
         Some(message) => {
             let percent = 100 * (context.now() - sent) / (message.arrives - sent).max(1);
@@ -92,26 +106,35 @@ pub fn pending_arrow(from: NodeId, to: NodeId, sent: Nanos, kind: u8, context: &
     }
 }
 
-/// Builds a legend from entries of the form `(is needed, sample, message id)`.
-pub fn legend(entries: &[(bool, Sample, &'static str)]) -> Vec<(Sample, String)> {
-    entries.iter().filter(|entry| entry.0).map(|&(_, sample, label)| (sample, text!(label))).collect()
+/// A style that a diagram may have to explain.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LegendEntry {
+    pub is_needed: bool,
+    pub sample: Sample,
+    /// The id of its name.
+    pub message: &'static str,
+}
+
+/// Builds a legend from the entries that are needed.
+pub fn legend(entries: &[LegendEntry]) -> Vec<(Sample, String)> {
+    entries.iter().filter(|entry| entry.is_needed).map(|&LegendEntry { sample, message: label, .. }| (sample, text!(label))).collect()
 }
 
 /// Like [`board_scene`], but spaces the positions evenly, ends the lanes of crashed nodes with a cross, and extends the axis
 /// to the last element.
 pub fn scene(mut diagram: SpaceTime, context: &SceneContext<'_>) -> Scene {
     let nodes = 0..diagram.lanes.len() as u32;
-    let mut points: Vec<(usize, Nanos)> = diagram.events.iter().map(|event| (event.lane, event.at)).collect();
+    let mut points: Vec<LanePoint> = diagram.events.iter().map(Event::point).collect();
     for arrow in &diagram.arrows {
         points.push(arrow.from);
         if arrow.delivery == Delivery::Arrived {
             points.push(arrow.to);
         }
-        diagram.to = diagram.to.max(arrow.to.1);
+        diagram.to = diagram.to.max(arrow.to.position);
     }
     for lane in nodes.filter(|node| !context.is_up(*node)).map(|node| node as usize) {
         let last =
-            points.iter().filter(|point| point.0 == lane).fold(diagram.from, |last, point| last.max(point.1));
+            points.iter().filter(|point| point.lane == lane).fold(diagram.from, |last, point| last.max(point.position));
         let cross = Event::new(lane, last + 1).symbol(Symbol::Cross).tone(Tone::Bad);
         diagram.events.push(cross.label(text!("scene-crashed")).id("crash"));
     }

@@ -92,7 +92,7 @@ mod tests {
         for (is_fifo, expected) in [(false, [2, 0, 1]), (true, [0, 1, 2])] {
             let mut link = Link::new();
             let arrivals = [2, 2, 0, 1, 0, 2].into_iter().flat_map(|sequence| {
-                link.receive(Segment { sequence, message: (), sent_at: DisplayOnly(0) }, is_fifo)
+                link.receive(Segment { sequence, message: (), sent_at: DisplayOnly::new(0) }, is_fifo)
             });
             assert!(arrivals.map(|segment| segment.sequence).eq(expected));
         }

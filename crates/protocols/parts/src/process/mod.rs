@@ -35,7 +35,7 @@ use crate::record::Setup;
 
 /// The links' own kinds of message. They come first in a system's table of messages.
 pub const LINK_KINDS: &[MessageKind] =
-    &[MessageKind { label: "Link ack", role: Role::Append, shape: Shape::TickSquare }];
+    &[MessageKind::new("Link ack", Role::Append, Shape::TickSquare)];
 
 /// An algorithm's state at one node.
 pub trait Process: Clone + Hash + 'static {

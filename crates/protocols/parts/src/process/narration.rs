@@ -50,15 +50,15 @@ impl<'a> Group<'a> {
         self.is_working(from) && self.is_working(to) && !self.0.core.is_cut(NodeId(from), NodeId(to))
     }
 
-    /// Returns the working process with the most cut links, and the working peers at their other ends.
-    pub fn worst_cut(self) -> Option<(u32, Vec<u32>)> {
+    /// Returns the working process with the most cut links.
+    pub fn worst_cut(self) -> Option<CutLinks> {
         let working = self.working();
         let cut_links = |&node: &u32| {
             let is_cut = |peer: &u32| !self.can_send(node, *peer) || !self.can_send(*peer, node);
-            (node, Vec::from_iter(working.iter().copied().filter(is_cut)))
+            CutLinks { node, peers: Vec::from_iter(working.iter().copied().filter(is_cut)) }
         };
-        let worst = working.iter().rev().map(cut_links).max_by_key(|(_, peers)| peers.len());
-        worst.filter(|(_, peers)| !peers.is_empty())
+        let worst = working.iter().rev().map(cut_links).max_by_key(|CutLinks { peers, .. }| peers.len());
+        worst.filter(|CutLinks { peers, .. }| !peers.is_empty())
     }
 
     /// Explains why each stopped process handles no inputs, and what becomes of its messages.
@@ -81,7 +81,7 @@ impl<'a> Group<'a> {
     /// Names the ends of the [worst cut](Self::worst_cut), if there is one. Messages from `$node` do not reach
     /// `$awaited`, and `$direction` is `both` if the reverse holds too, or else `one`.
     pub fn about_cut(self, reason: Reason) -> Option<Reason> {
-        let (node, peers) = self.worst_cut()?;
+        let CutLinks { node, peers } = self.worst_cut()?;
         let deaf = Vec::from_iter(peers.iter().copied().filter(|peer| !self.can_send(node, *peer)));
         let unheard = Vec::from_iter(peers.iter().copied().filter(|peer| !self.can_send(*peer, node)));
         let reason = reason.with("direction", if deaf == unheard { "both" } else { "one" });
@@ -145,4 +145,12 @@ impl<'a> Group<'a> {
                 && core.selected(&fault.from).contains(&NodeId(node)))
         })
     }
+}
+
+/// The cut links of one process.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CutLinks {
+    pub node: u32,
+    /// The working peers at their other ends.
+    pub peers: Vec<u32>,
 }

@@ -43,7 +43,7 @@ impl<P: Process> Outbox<P> {
     /// Sends a message to another process.
     pub fn send(&mut self, to: NodeId, message: P::Message) {
         let sequence = self.links[to.index()].send(message);
-        let segment = Segment { sequence, message, sent_at: DisplayOnly(self.now) };
+        let segment = Segment { sequence, message, sent_at: DisplayOnly::new(self.now) };
         self.sent.push(Traffic { at: self.now, peer: to, segment });
     }
 
@@ -75,7 +75,8 @@ impl<P: Process> State<P> {
         Self { process, outbox, received: Chunked::default() }
     }
 
-    pub(crate) fn apply(&mut self, input: Input<P>, DisplayOnly(now): DisplayOnly<Nanos>) {
+    pub(crate) fn apply(&mut self, input: Input<P>, now: DisplayOnly<Nanos>) {
+let now = *now;
         self.outbox.now = now;
         match input {
             Input::Start => {}

@@ -213,7 +213,7 @@ messages! {
     /// label. `by hand` means that the macro does not implement `Message`.
     enum Kind {
         AppendEntries: Append Square,
-        Heartbeat: Append HollowSquare,
+        Heartbeat: Append HollowSquare (heartbeat),
         Ack: Append TickSquare,
         RequestVote: VoteRequest Diamond,
         Vote: Vote Triangle,
@@ -314,21 +314,21 @@ pub struct Disk {
 /// A write to the [`Disk`].
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// Sets `(term, vote, leaving)`.
-    Term(u64, Option<NodeId>, bool),
-    /// Truncates the log after this index, then appends these entries.
-    Log(u64, Vec<Entry>),
-    /// Stores a snapshot and compacts the log: `(snapshot, new base index, term at that index)`.
-    Snapshot(Arc<Snapshot>, u64, u64),
+    /// Sets the term and the vote.
+    Term { term: u64, vote: Option<NodeId>, is_leaving: bool },
+    /// Truncates the log after an index, then appends entries.
+    Log { after: u64, entries: Vec<Entry> },
+    /// Stores a snapshot and compacts the log.
+    Snapshot { snapshot: Arc<Snapshot>, base_index: u64, base_term: u64 },
 }
 
 impl Storage for Disk {
     type Write = Write;
     fn apply(&mut self, write: Write) {
         match write {
-            Write::Term(term, vote, leaving) => (self.term, self.vote, self.leaving) = (term, vote, leaving),
-            Write::Log(keep, entries) => self.log.replace(keep, &entries),
-            Write::Snapshot(snapshot, index, term) => {
+            Write::Term { term, vote, is_leaving: leaving } => (self.term, self.vote, self.leaving) = (term, vote, leaving),
+            Write::Log { after: keep, entries } => self.log.replace(keep, &entries),
+            Write::Snapshot { snapshot, base_index: index, base_term: term } => {
                 self.log.compact(index, term);
                 self.snapshot = Some(snapshot);
             }

@@ -78,13 +78,21 @@ pub(crate) struct Progress {
     pub round: u64,
     /// The index of the snapshot in flight, or 0.
     pub snapshot: u64,
-    /// The latest snapshot transfer, as `(snapshot index, bytes acknowledged)`.
-    pub chunk: (u64, u32),
+    /// The latest snapshot transfer.
+    pub chunk: SnapshotProgress,
     /// The value of `chunk` at the previous heartbeat.
-    pub chunk_at_heartbeat: (u64, u32),
+    pub chunk_at_heartbeat: SnapshotProgress,
     /// Whether the leader is still searching for the point at which the logs match. It then sends one
     /// AppendEntries at a time, starting after `window_start`.
     pub probing: bool,
+}
+
+/// How much of a snapshot a follower has received.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Hash)]
+pub struct SnapshotProgress {
+    /// The last log index that the snapshot covers.
+    pub index: u64,
+    pub acknowledged_bytes: u32,
 }
 
 /// The context that a host passes to its replica.
@@ -117,7 +125,7 @@ pub struct Replica {
     /// The highest index known to be committed (`commitIndex`).
     pub commit: u64,
     /// The index and the term of the last entry that an earlier incarnation knew to be committed.
-    commit_before_crash: DisplayOnly<(u64, u64)>,
+    commit_before_crash: DisplayOnly<CommittedEntry>,
     /// A snapshot that the host must take and load into its state machine.
     pub snapshot_to_load: Option<Arc<Snapshot>>,
     /// The ids of the reads that the host can now answer from its state machine.
@@ -150,9 +158,8 @@ pub struct Replica {
     pub leaderless_time: Nanos,
     /// The number of terms just before that election in which none of its voters heard from a leader.
     pub split_terms: u64,
-    /// The lowest log index changed during the current event, or `u64::MAX` if none was. Invariant checks use
-    /// it to skip unchanged entries.
-    pub lowest_changed_index: u64,
+    /// The lowest log index that the current event has changed. Invariant checks use it to skip unchanged entries.
+    pub lowest_changed_index: Option<u64>,
     /// Whether the host's failure detector replaces periodic heartbeats.
     pub(super) uses_detector: bool,
     /// The set of votes or pre-votes received.
@@ -239,7 +246,7 @@ impl Replica {
             elected_term: 0,
             leaderless_time: 0,
             split_terms: 0,
-            lowest_changed_index: u64::MAX,
+            lowest_changed_index: None,
             uses_detector: false,
             votes: 0,
             own_match_index: 0,
@@ -302,23 +309,23 @@ impl Replica {
 
     /// Remembers the commit index of the `crashed` incarnation for [`Self::displayed_commit`].
     pub fn keep_display_state(&mut self, crashed: &Self) {
-        let commit = (crashed.commit, crashed.log.term_at(crashed.commit));
-        self.commit_before_crash.0 = commit.max(crashed.commit_before_crash.0);
+        let commit = CommittedEntry { index: crashed.commit, term: crashed.log.term_at(crashed.commit) };
+        *self.commit_before_crash = commit.max(*crashed.commit_before_crash);
     }
 
     /// Returns the commit index for a scene. It includes the entries of this log that a replica in `group` had committed
     /// before it crashed, because they stay committed although no replica may know it.
     pub fn displayed_commit(&self, group: &[&Self]) -> u64 {
-        let forgotten = group.iter().map(|replica| replica.commit_before_crash.0);
-        let in_log = forgotten.filter(|(index, term)| self.log.term_at(*index) == *term);
-        in_log.map(|(index, _)| index).fold(self.commit, u64::max)
+        let forgotten = group.iter().map(|replica| *replica.commit_before_crash);
+        let in_log = forgotten.filter(|entry| self.log.term_at(entry.index) == entry.term);
+        in_log.map(|entry| entry.index).fold(self.commit, u64::max)
     }
 
     /// Starts or restarts the replica from the state on `disk`.
     pub fn start(&mut self, disk: &Disk, ctx: &mut RaftCtx<'_>) {
         self.recall(disk);
         // The whole log was just loaded, so all of it counts as changed.
-        self.lowest_changed_index = 0;
+        self.lowest_changed_index = Some(0);
         // The replica may have acknowledged a lease just before it crashed, so assume that it has just heard
         // a leader.
         self.leader_heard_at = (ctx.incarnation() > 0).then(|| ctx.elapsed());
@@ -330,7 +337,7 @@ impl Replica {
 
     /// Resets [`Self::lowest_changed_index`]. The host calls this before each event.
     pub fn begin_event(&mut self) {
-        self.lowest_changed_index = u64::MAX;
+        self.lowest_changed_index = None;
     }
 
     pub fn receive(&mut self, from: NodeId, message: Raft, ctx: &mut RaftCtx<'_>) {
@@ -535,4 +542,11 @@ impl Replica {
             .add(self.log.last_index())
             .end()
     }
+}
+
+/// The last entry that a replica knew to be committed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default, PartialOrd, Ord)]
+ struct CommittedEntry {
+    pub index: u64,
+    pub term: u64,
 }

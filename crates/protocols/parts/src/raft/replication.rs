@@ -11,6 +11,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
+use crate::raft::SnapshotProgress;
 use super::config::PlantedBug;
 use super::message::{Append, Entry, Payload, Raft};
 use super::persistence::Effect;
@@ -41,7 +42,7 @@ impl Progress {
     /// Runs on each heartbeat. If entries sent before the previous heartbeat are still unacknowledged and the
     /// follower has made no progress since, arranges for them to be sent again.
     fn rewind_if_stalled(&mut self) {
-        let (_, snapshot_bytes) = self.chunk;
+        let SnapshotProgress { acknowledged_bytes: snapshot_bytes, .. } = self.chunk;
         let snapshot_advanced = snapshot_bytes > 0 && self.chunk != self.chunk_at_heartbeat;
         let is_stalled = self.matched == self.matched_at_heartbeat && !snapshot_advanced;
         let has_old_unacked_entries = self.matched + 1 < self.next_at_heartbeat;
@@ -277,7 +278,7 @@ impl Replica {
         if discarded > 0 {
             self.truncated += discarded;
             let (last, first) = (self.log.last_index(), self.log.get(keep + 1).copied());
-            self.last_truncation.0 = Some(Truncation { keep, last, at: ctx.elapsed(), first });
+            *self.last_truncation = Some(Truncation { keep, last, at: ctx.elapsed(), first });
             ctx.note(|| Text::new("raft-truncates").with("count", discarded).with("leader", from));
         }
         self.mark_log_changed(keep);

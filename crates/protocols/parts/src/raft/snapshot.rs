@@ -13,6 +13,7 @@ use std::sync::Arc;
 use netsplit_sim::NodeId;
 use netsplit_sim::view::Text;
 
+use crate::raft::SnapshotProgress;
 use super::message::{Raft, Snapshot};
 use super::persistence::Effect;
 use super::replica::{LOG_CLEAN, RaftCtx, Replica, Role};
@@ -69,9 +70,9 @@ impl Replica {
         // Mark the snapshot as in flight. Ordinary replication continues with the entries after it.
         progress.snapshot = snapshot.index;
         progress.resume_after(snapshot.index);
-        let (transfer_index, acked_bytes) = progress.chunk;
+        let SnapshotProgress { index: transfer_index, acknowledged_bytes: acked_bytes } = progress.chunk;
         let offset = if transfer_index == snapshot.index { acked_bytes } else { 0 };
-        progress.chunk = (snapshot.index, offset);
+        progress.chunk = SnapshotProgress { index: snapshot.index, acknowledged_bytes: offset };
         let length = snapshot.bytes.saturating_sub(offset).min(self.config.chunk_bytes);
         let (term, round) = (self.term, self.round);
         ctx.send(to, Raft::InstallSnapshot { term, snapshot: snapshot.clone(), offset, length, round });
@@ -95,9 +96,9 @@ impl Replica {
         progress.heard_at = now;
         progress.round = progress.round.max(round);
         let is_in_flight = progress.snapshot == index;
-        let is_duplicate_ack = progress.chunk == (index, offset);
+        let is_duplicate_ack = progress.chunk == SnapshotProgress { index, acknowledged_bytes: offset };
         if is_in_flight && !is_duplicate_ack {
-            progress.chunk = (index, offset);
+            progress.chunk = SnapshotProgress { index, acknowledged_bytes: offset };
             self.send_snapshot(from, ctx);
         }
         self.process_round_acks(ctx);

@@ -4,7 +4,7 @@
 //! an index into the color palette, so each term gets its own color.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
-use netsplit_sim::view::{
+use netsplit_sim::view::{LaneBand, PeerState, 
     Body, Cell, ClusterView, Detail, IntervalStyle, Item, Mark, NodeView, Text, TimelineInterval, localized,
 };
 
@@ -71,11 +71,11 @@ pub fn node_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> Node
     if status.up && replica.role != Role::Leader && election_timeout > 0 && is_member {
         let waited = status.elapsed.saturating_sub(replica.election_started);
         let remaining = election_timeout.saturating_sub(waited);
-        view.items.push(Item::Timer("election", remaining, election_timeout));
+        view.items.push(Item::Timer { label: "election", remaining, total: election_timeout });
     }
     if replica.lease_until > status.elapsed && replica.lease() > 0 {
         let remaining = replica.lease_until - status.elapsed;
-        view.items.push(Item::Timer("lease", remaining, replica.lease()));
+        view.items.push(Item::Timer { label: "lease", remaining, total: replica.lease() });
         let text = Text::new("lease");
         let until = Some(status.clock + remaining);
         // The space-time diagram draws the lease along the node's line.
@@ -91,10 +91,10 @@ pub fn node_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> Node
         hue: entry.term as u32,
         solid: index <= replica.commit,
     });
-    view.items.push(Item::Cells("log", cells.collect()));
+    view.items.push(Item::Cells { label: "log", cells: cells.collect() });
     // The commit index is volatile, so a replica that is down does not have one.
     if status.up {
-        view.items.push(Item::Fact(
+        view.items.push(Item::fact(
             "committed",
             localized(
                 "phrase-part-of-total",
@@ -102,23 +102,23 @@ pub fn node_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> Node
             ),
         ));
     } else {
-        view.items.push(Item::Fact("entries", replica.log.last_index().to_string()));
+        view.items.push(Item::fact("entries", replica.log.last_index().to_string()));
     }
     if detail == Detail::Full {
         let name_or = |node: Option<NodeId>, none_id| node.map_or_else(|| localized(none_id, &[]), node_name);
-        view.items.push(Item::Fact("voted-for", name_or(replica.vote, "phrase-nobody")));
+        view.items.push(Item::fact("voted-for", name_or(replica.vote, "phrase-nobody")));
         if status.up {
-            view.items.push(Item::Fact("leader", name_or(replica.leader, "phrase-unknown")));
+            view.items.push(Item::fact("leader", name_or(replica.leader, "phrase-unknown")));
         }
-        view.items.push(Item::Fact("configuration", members_label(&replica.members)));
+        view.items.push(Item::fact("configuration", members_label(&replica.members)));
         if matches!(replica.role, Role::Candidate | Role::PreCandidate) {
-            view.items.push(Item::Fact("votes", format_nodes(replica.votes_received())));
+            view.items.push(Item::fact("votes", format_nodes(replica.votes_received())));
         }
         let snapshot = replica.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
-        view.items.push(Item::Fact("snapshot-up-to", snapshot.to_string()));
+        view.items.push(Item::fact("snapshot-up-to", snapshot.to_string()));
         if status.up {
-            view.items.push(Item::Fact("on-disk-up-to", replica.durable_index.to_string()));
-            view.items.push(Item::Fact("entries-given-up", replica.truncated.to_string()));
+            view.items.push(Item::fact("on-disk-up-to", replica.durable_index.to_string()));
+            view.items.push(Item::fact("entries-given-up", replica.truncated.to_string()));
         }
     }
     view
@@ -131,8 +131,8 @@ pub fn add_follower_table(replica: &Replica, view: &mut NodeView) {
         let rows = replica
             .progress
             .iter()
-            .map(|(peer, progress)| (*peer, localized("phrase-stored", &[("number", &progress.matched)]), 0));
-        view.items.push(Item::Matrix("followers", rows.collect()));
+            .map(|(peer, progress)| PeerState { node: *peer, state: localized("phrase-stored", &[("number", &progress.matched)]), hue: 0 });
+        view.items.push(Item::Matrix { label: "followers", peers: rows.collect() });
     }
 }
 
@@ -158,14 +158,10 @@ pub fn cluster_view(replicas: &[(usize, &Replica)], up: &[bool]) -> (ClusterView
     {
         let (term, me) = (replica.term, replica.me.index());
         let twin_mark = if *index == me { "" } else { "'" };
-        view.bands.push((
-            "leaders",
-            localized(
+        view.bands.push(LaneBand { lane: "leaders", label: localized(
                 "phrase-node-term",
                 &[("node", &format_args!("n{}{twin_mark}", me + 1)), ("term", &term)],
-            ),
-            term as u32,
-        ));
+            ), hue: term as u32 });
     }
     let group: Vec<&Replica> = replicas.iter().map(|(_, replica)| *replica).collect();
     let max_of = |value: &dyn Fn(&Replica) -> u64| group.iter().copied().map(value).max().unwrap_or(0) as f64;

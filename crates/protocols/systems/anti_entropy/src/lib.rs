@@ -32,7 +32,7 @@ use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::build_hosted;
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, REPLICATION, Setup, Start, System, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, EVENTUAL_CONSISTENCY, REPLICATION, Setup, Start, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// Everything that this crate registers.
@@ -51,12 +51,12 @@ pub static ANTI_ENTROPY: Algorithm = Algorithm {
     semantics: 2,
     pattern: EVENTUAL_CONSISTENCY,
     other_patterns: &[REPLICATION],
-    nodes: (2, 100, 5),
+    nodes: ServerCount { min: 2, max: 100, default: 5 },
     params: Config::TABLE,
     messages: &concat_kinds::<{ REQUESTS.len() + Gossip::KINDS.len() }>(&[REQUESTS, Gossip::KINDS]),
     layout: Layout::Graph,
     series: view::Measured::SERIES,
-    lanes: &[("agreement", "")],
+    lanes: &["agreement"],
     timeline_series: &["divergent_keys"],
     transport: Transport::Datagram,
     uses: |_| Uses { clock: true, ..Uses::DATA },

@@ -148,7 +148,7 @@ impl Replica {
         winner: VersionedValue,
         ctx: &mut Ctx<'_, Self>,
     ) {
-        let loss = self.lost_writes.0.overwrite(key, replaced.origin.0, winner.origin.0, ctx);
+        let loss = self.lost_writes.overwrite(key, *replaced.origin, *winner.origin, ctx);
         if loss == Some(Loss::ToEarlierWrite) {
             ctx.notable(|| {
                 Text::new("lww-overwritten")
@@ -175,11 +175,11 @@ impl Replica {
             Function::Write if ctx.disk_is_full() => request.reply(Answer::Refused(Cause::Error), ctx),
             Function::Write => {
                 let version = Version { time: ctx.clock(), node: ctx.me().0 };
-                let origin = WriteOrigin::new(self.items.get(&op.key).map(|stored| stored.origin.0), ctx);
+                let origin = WriteOrigin::new(self.items.get(&op.key).map(|stored| *stored.origin), ctx);
                 let item = VersionedValue { version, value: op.value, origin };
                 let previous = self.items.get(&op.key).map(|stored| stored.version);
-                self.trail.0.writes.insert(op.key, (item, previous));
-                self.trail.0.written_at.insert(op.key, ctx.elapsed());
+                self.trail.writes.insert(op.key, (item, previous));
+                self.trail.written_at.insert(op.key, ctx.elapsed());
                 let is_stored = self.merge(op.key, item, ctx);
                 if !is_stored {
                     let stored = self.items.get(&op.key).map_or(0, |stored| stored.version.time);
@@ -193,7 +193,7 @@ impl Replica {
                 }
                 self.ticket += 1;
                 self.awaiting_sync.insert(self.ticket, request);
-                self.lost_writes.0.accept(op.key, origin.0, is_stored, self.ticket);
+                self.lost_writes.accept(op.key, *origin, is_stored, self.ticket);
                 ctx.sync(self.ticket);
             }
             _ => request.reply(Answer::Refused(Cause::Unavailable), ctx),
@@ -222,13 +222,13 @@ impl Replica {
                 }
             }
             Gossip::Repair(items, requested_keys) => {
-                self.trail.0.forget_old_repairs(ctx.elapsed());
+                self.trail.forget_old_repairs(ctx.elapsed());
                 let mut repaired = 0_u64;
                 for (key, item) in items.iter() {
                     let previous = self.items.get(key).map(|stored| stored.value);
                     if self.merge(*key, *item, ctx) {
                         repaired += 1;
-                        self.trail.0.repairs.push(Repair {
+                        self.trail.repairs.push(Repair {
                             key: *key,
                             previous,
                             peer: from.0,
@@ -270,7 +270,7 @@ impl Node for Replica {
 
     fn keep_display_state(&mut self, crashed: Self) {
         // The rest of the trail has times on a clock that restarts.
-        self.trail.0.writes = crashed.trail.0.writes;
+        self.trail.writes = crashed.trail.into_inner().writes;
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
@@ -282,7 +282,7 @@ impl Node for Replica {
         self.replaced.clear();
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(message) => self.handle_gossip(from, &message, ctx),
         }
     }
@@ -299,7 +299,7 @@ impl Node for Replica {
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
-        self.lost_writes.0.acknowledge(ticket, ctx);
+        self.lost_writes.acknowledge(ticket, ctx);
         let later = self.awaiting_sync.split_off(&(ticket + 1));
         for (_, request) in std::mem::replace(&mut self.awaiting_sync, later) {
             request.reply(Answer::Ok(None), ctx);

@@ -6,7 +6,7 @@
 use netsplit_parts::client::Client;
 use netsplit_parts::names::{format_key, format_value, is_name};
 use netsplit_parts::workload::Workload;
-use netsplit_sim::scene::{
+use netsplit_sim::scene::{ReplicaState, 
     Board, Chip, Column, Counter, Fill, Flow, Group, Header, NodeLabel, Note, Row, Scene, SceneContext,
     Table, Tone, Trend, time,
 };
@@ -150,7 +150,7 @@ impl<'a> Replicas<'a> {
     /// Iterates over the repairs at a replica that still stand out, newest first.
     fn recent_repairs(&self, node: u32) -> impl Iterator<Item = &'a Repair> {
         let elapsed = self.context.status(node).elapsed;
-        let repairs = &self.replicas[node as usize].trail.0.repairs;
+        let repairs = &self.replicas[node as usize].trail.repairs;
         repairs.iter().rev().take_while(move |repair| repair.is_recent(elapsed))
     }
 
@@ -173,16 +173,16 @@ impl<'a> Replicas<'a> {
     fn repaired_item(&self, node: u32, key: u64) -> Option<(&'a VersionedValue, &'a Repair)> {
         let replica = self.replicas[node as usize];
         let repair = self.recent_repairs(node).find(|repair| repair.key == key)?;
-        let is_overwritten = replica.trail.0.written_at.get(&key).is_some_and(|at| *at > repair.at);
+        let is_overwritten = replica.trail.written_at.get(&key).is_some_and(|at| *at > repair.at);
         if is_overwritten { None } else { Some((replica.items.get(&key)?, repair)) }
     }
 
     /// Returns a replica's latest write to a key, if it lost to an earlier write or to one that had not seen it.
     fn lost_write(&self, replica: &Replica, key: u64) -> Option<VersionedValue> {
-        let (write, previous) = *replica.trail.0.writes.get(&key)?;
+        let (write, previous) = *replica.trail.writes.get(&key)?;
         let version = Some(write.version);
         let is_concurrent_winner = |other: &&Replica| {
-            let theirs = other.trail.0.writes.get(&key);
+            let theirs = other.trail.writes.get(&key);
             theirs.is_some_and(|(item, previous)| item.version > write.version && *previous < version)
         };
         let is_replaced = replica.items.get(&key)?.version > write.version;
@@ -193,8 +193,8 @@ impl<'a> Replicas<'a> {
     /// Says when a replica's latest write to a key really arrived, if it was lost or made another write lose.
     fn conflict(&self, node: u32, key: u64) -> Option<Note> {
         let replica = self.replicas[node as usize];
-        let (write, _) = replica.trail.0.writes.get(&key)?;
-        let age = self.context.status(node).elapsed.saturating_sub(*replica.trail.0.written_at.get(&key)?);
+        let (write, _) = replica.trail.writes.get(&key)?;
+        let age = self.context.status(node).elapsed.saturating_sub(*replica.trail.written_at.get(&key)?);
         let (value, at) = (format_value(write.value), time(self.context.now().saturating_sub(age)));
         if self.lost_write(replica, key).is_some() {
             return Some(Note::new(text!("scene-anti-entropy-lost", value = value, time = at), Tone::Bad));
@@ -278,7 +278,7 @@ impl<'a> Replicas<'a> {
     }
 
     fn counters(&self) -> Vec<Counter> {
-        let replicas = (0..).zip(self.replicas.iter().map(|replica| self.stale_keys(replica) == 0));
+        let replicas = (0..).zip(&self.replicas).map(|(node, replica)| ReplicaState { node, is_current: self.stale_keys(replica) == 0 });
         let differs = |key: &&u64| self.replicas.iter().any(|replica| !self.is_current(replica, **key));
         let divergent = self.highest.keys().filter(differs).count();
         let mut counters = vec![

@@ -4,7 +4,7 @@ use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, NodeView, StoredData, localized};
+use netsplit_sim::view::{LaneBand, TableRow, Body, Cell, ClusterView, Detail, Item, NodeView, StoredData, localized};
 
 use super::protocol::{Replica, Version};
 use netsplit_parts::client::Client;
@@ -57,30 +57,26 @@ pub(super) fn replica(replica: &Replica, status: &NodeStatus, detail: Detail) ->
             hue: 1 + ((item.value ^ (item.value >> 32)) % 60) as u32,
             solid: true,
         });
-        view.items.push(Item::Cells("values", copies.collect()));
+        view.items.push(Item::Cells { label: "values", cells: copies.collect() });
     }
     if status.up {
-        view.items.push(Item::Fact("lww-rounds", replica.rounds.to_string()));
-        view.items.push(Item::Fact("lww-lost-here", replica.lost_writes.0.discarded.to_string()));
+        view.items.push(Item::fact("lww-rounds", replica.rounds.to_string()));
+        view.items.push(Item::fact("lww-lost-here", replica.lost_writes.discarded.to_string()));
     }
     if detail == Detail::Full {
         let rows = replica.items.iter().map(|(key, item)| {
             let ms = item.version.time / MILLISECOND;
             let value = names::format_value(item.value);
-            (
-                names::format_key(*key),
-                localized(
+            TableRow { name: names::format_key(*key), value: localized(
                     "phrase-version",
                     &[
                         ("value", &value),
                         ("time", &ms),
                         ("node", &format_args!("n{}", item.version.node + 1)),
                     ],
-                ),
-                item.version.node + 1,
-            )
+                ), hue: item.version.node + 1 }
         });
-        view.items.push(Item::Table("values", rows.collect()));
+        view.items.push(Item::Table { label: "values", rows: rows.collect() });
     }
     view
 }
@@ -106,15 +102,15 @@ impl Overview for Replica {
         }
         let divergent_keys = keys.values().filter(|copies| copies.current < servers.len()).count();
         let stale_copies: usize = keys.values().map(|copies| servers.len() - copies.current).sum();
-        let discarded: u64 = servers.iter().map(|(_, server)| server.lost_writes.0.discarded).sum();
-        let dropped: u64 = servers.iter().map(|(_, server)| server.lost_writes.0.dropped).sum();
+        let discarded: u64 = servers.iter().map(|(_, server)| server.lost_writes.discarded).sum();
+        let dropped: u64 = servers.iter().map(|(_, server)| server.lost_writes.dropped).sum();
         let label = if divergent_keys == 0 {
             localized("phrase-all-agree", &[])
         } else {
             localized("phrase-replicas-differ", &[])
         };
         ClusterView {
-            bands: vec![("agreement", label, if divergent_keys == 0 { 3 } else { 2 })],
+            bands: vec![LaneBand { lane: "agreement", label, hue: if divergent_keys == 0 { 3 } else { 2 } }],
             values: Measured {
                 divergent_keys: divergent_keys as f64,
                 discarded: discarded as f64,

@@ -1,7 +1,7 @@
 //! A node in the inspector.
 
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{Body, Cell, Detail, Item, NodeView, localized};
+use netsplit_sim::view::{PeerState, Body, Cell, Detail, Item, NodeView, localized};
 
 use crate::block::START_HEIGHT;
 use crate::difficulty::{next_difficulty, relative};
@@ -30,19 +30,19 @@ pub(crate) fn node(node: &FullNode, status: &NodeStatus, detail: Detail) -> Node
     }
     let tip = node.tip();
     view.caption = localized("phrase-bitcoin-block", &[("height", &tip.height)]);
-    view.items.push(Item::Fact("bitcoin-height", tip.height.to_string()));
+    view.items.push(Item::fact("bitcoin-height", tip.height.to_string()));
     if node.is_shop() {
-        view.items.push(Item::Fact("bitcoin-confirmations", tip.confirmations(Payee::Shop).to_string()));
+        view.items.push(Item::fact("bitcoin-confirmations", tip.confirmations(Payee::Shop).to_string()));
     } else {
-        view.items.push(Item::Fact("bitcoin-share", percent(node.share())));
+        view.items.push(Item::fact("bitcoin-share", percent(node.share())));
     }
     if let Some(private_tip) = &node.saved.private_tip {
-        view.items.push(Item::Fact("bitcoin-private-height", private_tip.height.to_string()));
+        view.items.push(Item::fact("bitcoin-private-height", private_tip.height.to_string()));
     }
     if detail == Detail::Full {
         view.items.extend(chain_details(node));
         if status.up {
-            view.items.push(Item::Fact("bitcoin-mempool", node.mempool.len().to_string()));
+            view.items.push(Item::fact("bitcoin-mempool", node.mempool.len().to_string()));
             view.items.push(peers(node));
         }
     }
@@ -60,10 +60,10 @@ fn chain_details(node: &FullNode) -> [Item; 4] {
         solid: tip.height - block.height + 1 >= node.config.confirmations,
     });
     [
-        Item::Fact("bitcoin-difficulty", percent(relative(next_difficulty(tip, &node.config)))),
-        Item::Fact("bitcoin-mature-rewards", mature.to_string()),
-        Item::Fact("bitcoin-immature-rewards", (rewards().count() - mature).to_string()),
-        Item::Cells("bitcoin-latest-blocks", cells.collect()),
+        Item::fact("bitcoin-difficulty", percent(relative(next_difficulty(tip, &node.config)))),
+        Item::fact("bitcoin-mature-rewards", mature.to_string()),
+        Item::fact("bitcoin-immature-rewards", (rewards().count() - mature).to_string()),
+        Item::Cells { label: "bitcoin-latest-blocks", cells: cells.collect() },
     ]
 }
 
@@ -71,7 +71,7 @@ fn peers(node: &FullNode) -> Item {
     let rows = node.peers.iter().take(LISTED_PEERS).map(|peer| {
         let state =
             if peer.is_connected { "phrase-bitcoin-connected" } else { "phrase-bitcoin-disconnected" };
-        (peer.id.0, localized(state, &[]), u32::from(peer.is_connected))
+        PeerState { node: peer.id.0, state: localized(state, &[]), hue: u32::from(peer.is_connected) }
     });
-    Item::Matrix("bitcoin-peers", rows.collect())
+    Item::Matrix { label: "bitcoin-peers", peers: rows.collect() }
 }

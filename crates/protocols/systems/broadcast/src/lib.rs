@@ -19,7 +19,7 @@ mod watch;
 use netsplit_parts::declare::{concat_kinds, duration, real};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::process::{self, LINK_KINDS, invariant, promise, promise_if};
-use netsplit_parts::record::{Algorithm, Hues, Setup, Start, System};
+use netsplit_parts::record::{ServerCount, Algorithm, Hues, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::Simulation;
 use netsplit_sim::declare::{ActionKind, Promise, Settings, Value};
@@ -57,7 +57,7 @@ static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 /// Broadcast in a fixed group. The parameter `mode` selects the algorithm.
 static BROADCAST: Algorithm = Algorithm {
     id: "broadcast",
-    nodes: (2, MAX_NODES as u32, 3),
+    nodes: ServerCount { min: 2, max: MAX_NODES as u32, default: 3 },
     params: Config::TABLE,
     messages: &concat_kinds::<{ LINK_KINDS.len() + Message::KINDS.len() }>(&[LINK_KINDS, Message::KINDS]),
     hues: Hues::Shards,

@@ -57,13 +57,13 @@ pub(crate) fn node(host: &Host<Member>, detail: Detail) -> NodeView {
     let held = member.held_messages().take(MAX_CELLS).map(|id| cell(id, false));
     view.caption = format_vector(&holdback.delivered[..member.node_count as usize]);
     view.items = vec![
-        Item::Fact("broadcast-delivered", holdback.delivered_count().to_string()),
-        Item::Fact("broadcast-vector", view.caption.clone()),
-        Item::Fact("broadcast-held", member.held_count().to_string()),
-        Item::Cells("broadcast-sequence", delivered.chain(held).collect()),
+        Item::fact("broadcast-delivered", holdback.delivered_count().to_string()),
+        Item::fact("broadcast-vector", view.caption.clone()),
+        Item::fact("broadcast-held", member.held_count().to_string()),
+        Item::Cells { label: "broadcast-sequence", cells: delivered.chain(held).collect() },
     ];
     if member.mode == Mode::TotalLamport {
-        view.items.push(Item::Fact("broadcast-clock", holdback.timestamps[member.me.index()].to_string()));
+        view.items.push(Item::fact("broadcast-clock", holdback.timestamps[member.me.index()].to_string()));
     }
     view.items.extend(
         member.first_obstacle().map(|(id, obstacle)| Item::Line(describe(Event::Hold(id, obstacle)))),

@@ -63,7 +63,7 @@ pub static BULLY: Algorithm = Algorithm {
     operations: &[Object::WORK],
     messages: &concat_kinds::<{ JOBS.len() + Bully::KINDS.len() }>(&[JOBS, Bully::KINDS]),
     series: server::Measured::SERIES,
-    lanes: &[("coordinators", "")],
+    lanes: &["coordinators"],
     transport: Transport::Datagram,
     uses: |_| Uses::WORK,
     promises,

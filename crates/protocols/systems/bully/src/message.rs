@@ -15,7 +15,7 @@ messages! {
         /// Announces the sender as coordinator. Sent to every lower node.
         Coordinator: Vote Triangle,
         /// The coordinator's periodic request for a node's current coordinator.
-        Check: Append HollowSquare,
+        Check: Append HollowSquare (heartbeat),
         /// The reply to `Check`: the coordinator that the sender follows, if any.
         Follows(Option<NodeId>): Append TickSquare,
     } by hand

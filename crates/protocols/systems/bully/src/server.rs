@@ -7,7 +7,7 @@ use netsplit_sim::history::Cause;
 use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus, TimerId};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView, Text, localized};
+use netsplit_sim::view::{LaneBand, Body, ClusterView, Detail, Item, Mark, NodeView, Text, localized};
 
 use super::message::Bully;
 use super::watch::node_name;
@@ -214,7 +214,7 @@ impl Node for Server {
         self.now = ctx.elapsed();
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(&request, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(message) => self.handle(from, message, ctx),
         }
     }
@@ -283,17 +283,17 @@ impl Node for Server {
         };
         if !self.is_coordinator() && self.timer_delay > 0 {
             let remaining = self.timer_delay.saturating_sub(status.elapsed.saturating_sub(self.timer_set_at));
-            view.items.push(Item::Timer("bully-timer", remaining, self.timer_delay));
+            view.items.push(Item::Timer { label: "bully-timer", remaining, total: self.timer_delay });
         }
-        view.items.push(Item::Fact("bully-follows", follows));
-        view.items.push(Item::Fact("bully-jobs", self.jobs.to_string()));
+        view.items.push(Item::fact("bully-follows", follows));
+        view.items.push(Item::fact("bully-jobs", self.jobs.to_string()));
         if detail == Detail::Full {
-            view.items.push(Item::Fact("bully-elections", self.elections.to_string()));
+            view.items.push(Item::fact("bully-elections", self.elections.to_string()));
             for (label, sent) in ["bully-sent-election", "bully-sent-answer", "bully-sent-coordinator"]
                 .into_iter()
                 .zip(self.sent)
             {
-                view.items.push(Item::Fact(label, sent.to_string()));
+                view.items.push(Item::fact(label, sent.to_string()));
             }
         }
         view
@@ -311,7 +311,7 @@ impl Overview for Server {
         let mut electing = 0;
         for (index, server) in live {
             if server.is_coordinator() {
-                view.bands.push(("coordinators", node_name(NodeId(*index as u32)), *index as u32 + 1));
+                view.bands.push(LaneBand { lane: "coordinators", label: node_name(NodeId(*index as u32)), hue: *index as u32 + 1 });
             }
             if server.phase != Phase::Normal {
                 electing += 1;

@@ -59,7 +59,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
             return None;
         }
         let count = nodes.iter().filter_map(AsServer::server).count();
-        let is_stable = self.stability.check_stable(count, up, (me, server.now), server.convergence_time());
+        let is_stable = self.stability.check_stable(count, up, me, server.now, server.convergence_time());
         let state = &mut self.states[me];
         // The node's clock went back, so it restarted without any event occurring while it was down.
         if server.now < state.now {

@@ -61,9 +61,9 @@ impl Cache {
     }
 
     fn get(&mut self, operation: u64, key: u64, now: Nanos) -> Cached {
-        self.read_rate.0.record(now);
+        self.read_rate.record(now);
         if let Some(row) = self.items.get(&key) {
-            self.hit_rate.0.record(now);
+            self.hit_rate.record(now);
             self.hits += 1;
             return Cached::Hit(operation, *row);
         }

@@ -99,12 +99,12 @@ impl Role<Member> for Database {
         match message {
             Envelope::Server(Cached::Query(operation, key)) => {
                 self.query_count += 1;
-                self.query_rate.0.record(ctx.elapsed());
+                self.query_rate.record(ctx.elapsed());
                 ctx.send(from, Envelope::Server(Cached::Answer(operation, self.row(key))));
             }
             Envelope::Server(Cached::Update(operation, key, value)) => {
                 self.query_count += 1;
-                self.query_rate.0.record(ctx.elapsed());
+                self.query_rate.record(ctx.elapsed());
                 let written = Written(key, value);
                 if ctx.write(written).is_err() {
                     return ctx.send(from, Envelope::Server(Cached::Refused(operation)));

@@ -50,7 +50,7 @@ use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::placement::{Placement, Strategy};
-use netsplit_parts::record::{Algorithm, Cap, Hues, Invariant, Needs, SHARDING, Setup, System};
+use netsplit_parts::record::{ServerCount, Algorithm, Cap, Hues, Invariant, Needs, SHARDING, Setup, System};
 use netsplit_parts::{build_on_demand, parameters, roles};
 
 /// Everything that this crate registers.
@@ -70,7 +70,7 @@ pub static CACHE_SERVERS: Algorithm = Algorithm {
     id: "cache_servers",
     semantics: 3,
     pattern: SHARDING,
-    nodes: (1, 20, 4),
+    nodes: ServerCount { min: 1, max: 20, default: 4 },
     spares: 8,
     params: Config::TABLE,
     aliases: ALIASES,

@@ -74,7 +74,7 @@ impl Library {
         Self {
             servers: shared.initial_caches().map(|server| (server, ())).collect(),
             ejected: Set::new(),
-            ejected_at: DisplayOnly(Map::new()),
+            ejected_at: DisplayOnly::new(Map::new()),
             placement: Arc::clone(&shared.placement),
             previous_placement: Arc::clone(&shared.placement),
             failures: Map::new(),
@@ -249,7 +249,7 @@ impl Library {
                 Text::new("cache-ejects").with("server", NodeId(server)).with("failures", failures)
             });
             ctx.set_timer(self.shared.config.retry_timeout, Timer::EjectionExpired(server));
-            self.ejected_at.0.insert(server, ctx.elapsed());
+            self.ejected_at.insert(server, ctx.elapsed());
             let old = self.active_servers();
             self.ejected.add(server);
             self.rehash(old, ctx);
@@ -345,7 +345,7 @@ impl Role<Member> for Library {
         if detail == Detail::Full {
             let names: Vec<String> =
                 self.active_servers().iter().map(|server| format!("n{server}")).collect();
-            view.items.push(Item::Fact("cache-list", names.join(" ")));
+            view.items.push(Item::fact("cache-list", names.join(" ")));
         }
         view
     }

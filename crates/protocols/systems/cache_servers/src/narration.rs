@@ -88,7 +88,7 @@ fn cache_wait(
     let wait = if cut_off.is_empty() {
         let ejections = listing().filter(|(_, library)| library.ejected.contains(&cache.0));
         let add_timer = |wait: Reason, (client, library): &(u32, &Library)| {
-            let start = library.ejected_at.0.get(&cache.0).copied().unwrap_or(0);
+            let start = library.ejected_at.get(&cache.0).copied().unwrap_or(0);
             wait.timer(*client, context.since(*client, start), config.retry_timeout)
         };
         let ejected = ejections.fold(Reason::tolerated(Text::new("why-cache-servers-ejected")), add_timer);
@@ -114,7 +114,7 @@ fn cache_wait(
 
 /// Finds a value that a client would read although it is out of date, because an ejection diverted its invalidation.
 fn old_copy(members: &[(u32, &Member)], database: &Database, clients: &[(u32, &Library)]) -> Option<Reason> {
-    let was_ejected = |server: &u32| clients.iter().any(|(_, it)| it.ejected_at.0.contains_key(server));
+    let was_ejected = |server: &u32| clients.iter().any(|(_, it)| it.ejected_at.contains_key(server));
     if !members.iter().any(|(node, _)| was_ejected(node)) {
         return None;
     }

@@ -54,8 +54,8 @@ fn no_write_is_lost_when_servers_join_leave_and_crash() {
         let mut open = Vec::new();
         for observation in engine::observations(&mut sim.clone()) {
             match observation.kind {
-                ObservationKind::Invoke(operation, _) => open.push((observation.node, operation)),
-                ObservationKind::Complete(number, Outcome::Ok(_), _) => {
+                ObservationKind::Invoke { operation, .. } => open.push((observation.node, operation)),
+                ObservationKind::Complete { number, outcome: Outcome::Ok(_), .. } => {
                     let invoked =
                         open.iter().find(|(client, it)| *client == observation.node && it.number == number);
                     let (_, operation) = invoked.expect("begun");

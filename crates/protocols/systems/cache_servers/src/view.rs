@@ -2,12 +2,13 @@
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{
+use netsplit_sim::view::{HashStep, TableRow, 
     Body, ClusterView, Detail, Item, KeyLocation, NodeView, Partitioning, RingArc, ServerShare, StoredData,
     Text, localized,
 };
 
 use super::{Cache, Database, Library, Member};
+use netsplit_parts::hashing::RingPoint;
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::{share, total};
 use netsplit_parts::host::{ClientTotals, Overview};
@@ -40,12 +41,12 @@ pub(super) fn cache(cache: &Cache, status: &NodeStatus, detail: Detail) -> NodeV
     if cache.is_removed {
         view.items.push(Item::Line(Text::new("cache-has-left")));
     }
-    view.items.push(Item::Fact("cache-hits", cache.hits.to_string()));
-    view.items.push(Item::Fact("cache-misses", cache.misses.to_string()));
+    view.items.push(Item::fact("cache-hits", cache.hits.to_string()));
+    view.items.push(Item::fact("cache-misses", cache.misses.to_string()));
     if detail == Detail::Full {
         let written = cache.items.iter().filter_map(|(key, (value, _))| Some((key, value.as_ref()?)));
-        let rows = written.map(|(key, value)| (names::format_key(*key), names::format_value(*value), 0));
-        view.items.push(Item::Table("values", rows.collect()));
+        let rows = written.map(|(key, value)| TableRow { name: names::format_key(*key), value: names::format_value(*value), hue: 0 });
+        view.items.push(Item::Table { label: "values", rows: rows.collect() });
     }
     view
 }
@@ -54,8 +55,8 @@ pub(super) fn database(database: &Database, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Backend, "role-cache-source");
     if detail > Detail::Dot {
         view.caption = localized("phrase-writes", &[("number", &database.log.len())]);
-        view.items.push(Item::Fact("cache-queries", database.query_count.to_string()));
-        view.items.push(Item::Fact("cache-writes", database.log.len().to_string()));
+        view.items.push(Item::fact("cache-queries", database.query_count.to_string()));
+        view.items.push(Item::fact("cache-writes", database.log.len().to_string()));
     }
     view
 }
@@ -70,9 +71,9 @@ fn ring(library: &Library) -> Vec<RingArc> {
     if points.len() > MAX_RING_POINTS {
         return Vec::new();
     }
-    let arc = |(index, (point, owner)): (usize, &(u64, u32))| {
-        let previous = points[(index + points.len() - 1) % points.len()].0;
-        RingArc { from: (previous >> 32) as u32, to: (point >> 32) as u32, owner: *owner, moving_from: None }
+    let arc = |(index, point): (usize, &RingPoint)| {
+        let previous = points[(index + points.len() - 1) % points.len()].position;
+        RingArc { from: (previous >> 32) as u32, to: (point.position >> 32) as u32, owner: point.node, moving_from: None }
     };
     points.iter().enumerate().map(arc).collect()
 }
@@ -124,7 +125,7 @@ impl Overview for Member {
         let mut route = vec![Text::new("cache-way-computes")];
         route.extend(owner.map(|owner| Text::new("cache-way-asks").with("server", NodeId(owner))));
         Some(KeyLocation {
-            hash: Vec::from_iter(hash.map(|hash| ("cache-hash", format!("{hash:016x}")))),
+            hash: Vec::from_iter(hash.map(|hash| HashStep { label: "cache-hash", value: format!("{hash:016x}") })),
             ring_position: hash.map(|hash| (hash >> 32) as u32),
             owner,
             replicas: copies.collect(),

@@ -32,7 +32,7 @@ impl Cell {
 pub struct Hint {
     pub(crate) key: u64,
     pub(crate) cell: Cell,
-    /// When the hint was created, by the clock of the node that created it (ns).
+    /// When the hint was created, by the clock of the node that created it.
     pub(crate) created_at: Nanos,
 }
 

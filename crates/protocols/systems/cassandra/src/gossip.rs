@@ -60,7 +60,7 @@ pub(crate) struct Peer {
     pub alive: bool,
     /// When the peer was marked as down (ns of elapsed time).
     pub down_since: Nanos,
-    /// When its heartbeat last increased (ns).
+    /// When its heartbeat last increased.
     pub(super) last_heartbeat: Nanos,
     /// The number and the sum of the intervals between heartbeats in the window.
     interval_count: u64,
@@ -341,7 +341,7 @@ impl Server {
         }
     }
 
-    /// The time after which an undelivered gossip message is dropped (ns).
+    /// The time after which an undelivered gossip message is dropped.
     pub(super) fn gossip_timeout(&self) -> Nanos {
         (10 * SECOND / self.config.scale.max(1)).max(1)
     }

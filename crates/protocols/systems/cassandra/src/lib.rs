@@ -121,7 +121,7 @@ pub static CASSANDRA: Algorithm = Algorithm {
     hues: Hues::Shards,
     uses: |_| Uses { clock: true, ..Uses::DATA },
     series: view::Measured::SERIES,
-    lanes: &[("members", "")],
+    lanes: &["members"],
     actions: &[
         ActionKind::on_system("add_node"),
         ActionKind::on_server("decommission"),

@@ -4,7 +4,7 @@
 //! propose and commit.
 
 use netsplit_sim::draw::Purpose;
-use netsplit_sim::history::{Cause, Function};
+use netsplit_sim::history::{Conditional, Cause, Function};
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
@@ -274,7 +274,7 @@ impl Server {
             Function::Delete => Some(ProposedWrite { deleted: true, value: 0 }),
             _ => Some(write),
         };
-        round.answer = (operation.function == Function::Cas).then_some(u64::from(update.is_some()));
+        round.answer = Conditional::applied_if(update.is_some()).encode().filter(|_| operation.function == Function::Cas);
         self.propose(id, update, false, ctx);
     }
 
@@ -323,7 +323,7 @@ impl Server {
         round.min_ballot_time = round.min_ballot_time.max(latest.time);
         let can_retry = round.proposal.is_none() || round.is_replay;
         if !can_retry || ctx.elapsed().saturating_sub(in_flight.began) >= CONTENTION_TIMEOUT / 2 {
-            self.recent.0.contended = Some((ctx.time_for_scene().0, in_flight.request.operation.key));
+            self.recent.contended = Some((*ctx.time_for_scene(), in_flight.request.operation.key));
         }
         if can_retry {
             return self.back_off(id, ctx);

@@ -30,11 +30,11 @@ messages! {
     /// A gossip message. One exchange consists of `Syn`, `Ack` and `Ack2`.
     pub enum Gossip {
         /// The `(node, generation, heartbeat)` of each node that the sender knows.
-        Syn(Arc<[(u32, u32, u32)]>): Gossip Hexagon "GossipDigestSyn",
+        Syn(Arc<[(u32, u32, u32)]>): Gossip Hexagon "GossipDigestSyn" (heartbeat),
         /// The nodes whose state the sender requests, and the states for which it has newer versions.
-        Ack(Arc<[(u32, u32, u32)]>, Arc<[(u32, State)]>): Gossip Diamond "GossipDigestAck",
+        Ack(Arc<[(u32, u32, u32)]>, Arc<[(u32, State)]>): Gossip Diamond "GossipDigestAck" (heartbeat),
         /// The states that the `Ack` requested.
-        Ack2(Arc<[(u32, State)]>): Gossip TickSquare "GossipDigestAck2",
+        Ack2(Arc<[(u32, State)]>): Gossip TickSquare "GossipDigestAck2" (heartbeat),
         /// Checks that a node is reachable before it is marked as up.
         Echo: Gossip Circle,
         /// The response to `Echo`.

@@ -246,7 +246,7 @@ impl Server {
         } else {
             // A member that has lost its disk fetches the ranges that it already replicates.
             for (range, _) in ring.current.spans() {
-                let replicas = ring.current.replicas(range.1);
+                let replicas = ring.current.replicas(range.end);
                 if replicas.clone().any(|node| node == me) {
                     assign_source(
                         range,

@@ -32,10 +32,10 @@ parameters! {
         replace: bool = switch(false).in_group("ring"),
         /// Whether every write is a lightweight transaction whose condition holds, and reads are SERIAL.
         lwt: bool = switch(false).in_group("levels"),
-        /// `gc_grace_seconds` of the table (ns).
+        /// `gc_grace_seconds` of the table.
         gc_grace: Nanos = duration(240 * HOUR, 0, 100_000 * HOUR).in_group("hints"),
         hinted_handoff: bool = switch(true).in_group("hints"),
-        /// `max_hint_window` (ns).
+        /// `max_hint_window`.
         hint_window: Nanos = duration(3 * HOUR, 0, 100_000 * HOUR).in_group("hints"),
         /// `hinted_handoff_throttle` (KiB/s).
         hint_throttle: u64 = count(1024, 1, 1_000_000).in_group("hints"),
@@ -101,12 +101,12 @@ impl Level {
 
 /// The consistency levels for reads, which exclude ANY.
 const READ_LEVELS: Parameter<Level> = choice(&[
-    ("one", ""),
-    ("quorum", ""),
-    ("local_quorum", ""),
-    ("all", ""),
-    ("each_quorum", ""),
-    ("local_one", ""),
+    "one",
+    "quorum",
+    "local_quorum",
+    "all",
+    "each_quorum",
+    "local_one",
 ]);
 
 choices! {

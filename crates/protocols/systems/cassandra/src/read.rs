@@ -17,7 +17,7 @@ use super::ring::ring_position;
 use super::scene::HeldUp;
 use super::server::{CompletedOperation, PendingRequest, RequestState, Server, Timer};
 use netsplit_parts::client::{Answer, Request, is_manual};
-use netsplit_parts::followed_key::RequestStatus;
+use netsplit_parts::followed_key::{RequestId, RequestStatus};
 use netsplit_parts::names;
 
 /// `read_request_timeout`.
@@ -166,7 +166,7 @@ impl Server {
             Text::new("cassandra-speculates").with("node", to[0]).with("time", Arg::Time(waited))
         });
         for node in to {
-            self.requests.0.contact((key, id), *node);
+            self.requests.contact(RequestId { key, id }, *node);
             self.send(*node, Cassandra::Row(tag, row.clone()), ctx);
         }
     }
@@ -184,7 +184,7 @@ impl Server {
         let key = in_flight.request.operation.key;
         let RequestState::Read(read) = &mut in_flight.state else { return };
         read.awaiting.retain(|node| *node != from);
-        self.requests.0.respond((key, id), from, true);
+        self.requests.respond(RequestId { key, id }, from, true);
         match response {
             ReadResponse::Data(cell) => read.rows.push((from, cell)),
             ReadResponse::Digest(digest) => read.digests.push(digest),
@@ -279,7 +279,7 @@ impl Server {
         let now = ctx.elapsed();
         self.read_latencies.add(now.saturating_sub(began), now);
         self.close(id);
-        self.requests.0.finish((request.operation.key, id), RequestStatus::Succeeded);
+        self.requests.finish(RequestId { key: request.operation.key, id }, RequestStatus::Succeeded);
         self.completed = Some(CompletedOperation { id, key: request.operation.key, cell, is_write: false });
         request.reply(Answer::Ok(cell.and_then(|cell| cell.live_value())), ctx);
     }
@@ -297,7 +297,7 @@ impl Server {
             Phase::Digests | Phase::Data => read.rows.len() + read.digests.len(),
         };
         self.close(id);
-        self.requests.0.finish((request.operation.key, id), RequestStatus::Failed);
+        self.requests.finish(RequestId { key: request.operation.key, id }, RequestStatus::Failed);
         self.read_latencies.add(TIMEOUT, ctx.elapsed());
         self.explain_wait(&request, silent_replica, ctx, || {
             let text = Text::new("cassandra-read-timeout")
@@ -318,7 +318,7 @@ impl Server {
         text: impl FnOnce() -> Text,
     ) {
         let Some(silent_replica) = silent_replica else { return };
-        self.recent.0.held_up = Some(HeldUp {
+        self.recent.held_up = Some(HeldUp {
             client: request.client,
             number: request.operation.number,
             replica: silent_replica,

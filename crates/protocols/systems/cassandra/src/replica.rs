@@ -65,7 +65,7 @@ impl Server {
                 self.shadowed_writes += 1;
                 ctx.count_for_scene(crate::scene::DISCARDED_WRITES);
             }
-            self.recent.0.discarded = Some(ShadowedWrite { key, discarded: cell, kept: stored });
+            self.recent.discarded = Some(ShadowedWrite { key, discarded: cell, kept: stored });
             let ahead = stored.time.saturating_sub(ctx.clock() / 1_000);
             let text = || {
                 let id = if ahead > 0 { "cassandra-future" } else { "cassandra-older" };
@@ -109,7 +109,7 @@ impl Server {
         let expired: Vec<(u64, Cell)> = expired.map(|(key, cell)| (*key, *cell)).collect();
         for (key, cell) in expired {
             self.apply_change(Change::Purge(key, cell), ctx);
-            self.recent.0.purged.insert(key, cell);
+            self.recent.purged.insert(key, cell);
             ctx.notable(|| Text::new("cassandra-purges").with("key", names::format_key(key)));
         }
         ctx.set_timer(self.config.compaction_interval(), Timer::Compaction);

@@ -189,7 +189,9 @@ impl Tokens {
     pub fn spans(&self) -> impl Iterator<Item = (RingRange, u32)> + '_ {
         let count = self.points.len();
         (0..count).map(move |index| {
-            ((self.points[(index + count - 1) % count].0, self.points[index].0), self.points[index].1)
+            let (start, _) = self.points[(index + count - 1) % count];
+let (end, owner) = self.points[index];
+(RingRange { start, end }, owner)
         })
     }
 
@@ -342,7 +344,7 @@ pub(crate) fn changed_ranges<'a>(
 ) -> impl Iterator<Item = (RingRange, Vec<NodeId>, Vec<NodeId>)> + 'a {
     let finer = if before.len() > after.len() { before } else { after };
     finer.spans().filter_map(|(range, _)| {
-        let (old, new) = (before.replicas(range.1).collect(), after.replicas(range.1).collect());
+        let (old, new) = (before.replicas(range.end).collect(), after.replicas(range.end).collect());
         (old != new).then_some((range, old, new))
     })
 }

@@ -28,7 +28,7 @@ use super::watch::Watch;
 use super::write::{self, PendingWrite};
 use super::{draw_phase, view};
 use netsplit_parts::client::{Answer, ClientMessage, Request};
-use netsplit_parts::deadlines::Deadlines;
+use netsplit_parts::deadlines::{ExpiredAttempt, Deadlines};
 use netsplit_parts::durable::Durable;
 use netsplit_parts::followed_key::RequestLog;
 use netsplit_parts::host::Envelope;
@@ -335,7 +335,7 @@ impl Node for Server {
 
     fn keep_display_state(&mut self, crashed: Self) {
         self.recent = crashed.recent;
-        self.requests.0 = crashed.requests.0.after_crash();
+        *self.requests = crashed.requests.into_inner().after_crash();
     }
 
     fn recall(&mut self, disk: &Store) -> bool {
@@ -347,7 +347,7 @@ impl Node for Server {
         self.begin_event(ctx);
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(_) if self.halted.is_some() => {}
             Envelope::Server(message) => self.handle(from, message, ctx),
         }
@@ -473,7 +473,7 @@ impl Server {
         loop {
             let in_flight = &self.in_flight;
             let deadlines = if is_write_timer { &mut self.write_deadlines } else { &mut self.read_deadlines };
-            let Some((id, _)) = deadlines.pop_due(now, |id, _| in_flight.contains_key(&id)) else { break };
+            let Some(ExpiredAttempt { number: id, .. }) = deadlines.pop_due(now, |id, _| in_flight.contains_key(&id)) else { break };
             if is_write_timer { self.write_timeout(id, ctx) } else { self.read_timeout(id, ctx) }
         }
         self.arm_deadline_timers(ctx);

@@ -3,7 +3,7 @@
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
-use netsplit_sim::view::{
+use netsplit_sim::view::{LaneBand, HashStep, PeerState, TableRow, 
     Body, Cell as ViewCell, ClusterView, Detail, Item, KeyLocation, KeyMovement, Mark, NodeView,
     Partitioning, RingArc, ServerShare, StoredData, Text, localized,
 };
@@ -57,22 +57,18 @@ fn format_with_timestamp(cell: &Cell) -> String {
     }
 }
 
-fn request_row(in_flight: &PendingRequest) -> (String, String, u32) {
+fn request_row(in_flight: &PendingRequest) -> TableRow {
     let key = names::format_key(in_flight.request.operation.key);
     match &in_flight.state {
         RequestState::Write(write) => {
             let acks = localized("phrase-answers", &[("received", &write.acks), ("needed", &write.required)]);
-            (format!("{key} = {}", format_cell(&write.cell)), acks, hue(&write.cell))
+            TableRow { name: format!("{key} = {}", format_cell(&write.cell)), value: acks, hue: hue(&write.cell) }
         }
         RequestState::Paxos => {
             let ballot = in_flight.round.as_ref().map_or(0, |round| round.ballot.time);
-            (key, localized("phrase-transaction-ballot", &[("ballot", &ballot)]), 0)
+            TableRow { name: key, value: localized("phrase-transaction-ballot", &[("ballot", &ballot)]), hue: 0 }
         }
-        RequestState::Read(read) => (
-            key,
-            localized("phrase-answers", &[("received", &read.rows.len()), ("needed", &read.required)]),
-            0,
-        ),
+        RequestState::Read(read) => TableRow { name: key, value: localized("phrase-answers", &[("received", &read.rows.len()), ("needed", &read.required)]), hue: 0 },
     }
 }
 
@@ -116,35 +112,32 @@ pub(super) fn node_view(server: &Server, status: &NodeStatus, detail: Detail) ->
             hue: hue(cell),
             solid: !cell.deleted,
         };
-        view.items.push(Item::Cells("cassandra-rows", cells.iter().map(to_view_cell).collect()));
+        view.items.push(Item::Cells { label: "cassandra-rows", cells: cells.iter().map(to_view_cell).collect() });
     }
     if !status.up && cells.is_empty() {
-        view.items.push(Item::Fact("cassandra-rows", "0".to_owned()));
+        view.items.push(Item::fact("cassandra-rows", "0".to_owned()));
     }
     if server.store.hint_count() > 0 {
-        view.items.push(Item::Fact("cassandra-hints", server.store.hint_count().to_string()));
+        view.items.push(Item::fact("cassandra-hints", server.store.hint_count().to_string()));
     }
     if status.up && !server.in_flight.is_empty() {
-        view.items.push(Item::Table(
-            "cassandra-open",
-            server.in_flight.values().take(8).map(request_row).collect(),
-        ));
+        view.items.push(Item::Table { label: "cassandra-open", rows: server.in_flight.values().take(8).map(request_row).collect() });
     }
     if detail == Detail::Full && status.up {
         let peer = |(node, peer): (&u32, &super::gossip::Peer)| {
             let (state, hue) = if peer.alive { ("phrase-up", 0) } else { ("phrase-down", 1) };
-            (*node, localized(state, &[]), hue)
+            PeerState { node: *node, state: localized(state, &[]), hue }
         };
-        view.items.push(Item::Matrix("cassandra-peers", server.peers.iter().map(peer).collect()));
-        view.items.push(Item::Fact("cassandra-mismatches", server.mismatches.to_string()));
+        view.items.push(Item::Matrix { label: "cassandra-peers", peers: server.peers.iter().map(peer).collect() });
+        view.items.push(Item::fact("cassandra-mismatches", server.mismatches.to_string()));
         if !server.job.branch.is_empty() {
-            view.items.push(Item::Tree("cassandra-tree", server.job.branch.clone()));
+            view.items.push(Item::Tree { label: "cassandra-tree", rows: server.job.branch.clone() });
         }
     }
     if detail == Detail::Full && !cells.is_empty() {
         let rows =
-            cells.iter().map(|(key, cell)| (names::format_key(*key), format_with_timestamp(cell), hue(cell)));
-        view.items.push(Item::Table("values", rows.collect()));
+            cells.iter().map(|(key, cell)| TableRow { name: names::format_key(*key), value: format_with_timestamp(cell), hue: hue(cell) });
+        view.items.push(Item::Table { label: "values", rows: rows.collect() });
     }
     view
 }
@@ -162,7 +155,7 @@ fn arcs(ring: &Ring) -> Vec<RingArc> {
         Some(after) if after.len() > ring.current.len() => after,
         _ => &ring.current,
     };
-    let arc = |((from, to), _): (RingRange, u32)| {
+    let arc = |(RingRange { start: from, end: to }, _): (RingRange, u32)| {
         let old = ring.current.replicas(to).next().map_or(0, |node| node.0);
         let new = after.and_then(|after| after.replicas(to).next()).map_or(old, |node| node.0);
         let moving_from = (new != old).then_some(old);
@@ -214,7 +207,7 @@ fn partitioning(nodes: &[(usize, &Server)], ring: &Ring) -> Partitioning {
         let (before, after) = (&first.initial_ring.current, &ring.current);
         let finer = if before.len() > after.len() { before } else { after };
         let has_moved =
-            |(range, _): &(RingRange, u32)| before.replicas(range.1).next() != after.replicas(range.1).next();
+            |(range, _): &(RingRange, u32)| before.replicas(range.end).next() != after.replicas(range.end).next();
         moved.share = finer.spans().filter(has_moved).map(|(range, _)| share_of(&range)).sum();
     }
     let moved = (moved.theory > 0.0).then_some(moved);
@@ -222,7 +215,7 @@ fn partitioning(nodes: &[(usize, &Server)], ring: &Ring) -> Partitioning {
 }
 
 /// A range's size as a fraction of the ring.
-pub(super) fn share_of((from, to): &RingRange) -> f64 {
+pub(super) fn share_of(RingRange { start: from, end: to }: &RingRange) -> f64 {
     match to.wrapping_sub(*from) {
         0 => 1.0,
         size => size as f64 / (1u128 << 64) as f64,
@@ -276,7 +269,7 @@ impl Overview for Server {
             tombstones: sum(|node| node.store.cells.values().filter(|cell| cell.deleted).count() as u64),
         };
         ClusterView {
-            bands: vec![("members", localized("phrase-nodes", &[("number", &members)]), 0)],
+            bands: vec![LaneBand { lane: "members", label: localized("phrase-nodes", &[("number", &members)]), hue: 0 }],
             values: measured.values(),
             ring: arcs(ring),
             partitioning: partitioning(nodes, ring),
@@ -324,7 +317,7 @@ impl Overview for Server {
         let owner = replicas.next();
         let token = (position ^ 1 << 63) as i64;
         Some(KeyLocation {
-            hash: vec![("cassandra-token", token.to_string())],
+            hash: vec![HashStep { label: "cassandra-token", value: token.to_string() }],
             ring_position: Some((position >> 32) as u32),
             owner,
             replicas: replicas.collect(),

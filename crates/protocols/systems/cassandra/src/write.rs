@@ -16,7 +16,7 @@ use super::ring::ring_position;
 use super::scene::HeldUp;
 use super::server::{CompletedOperation, PendingRequest, RequestState, Server, Timer};
 use netsplit_parts::client::{Answer, Request};
-use netsplit_parts::followed_key::RequestStatus;
+use netsplit_parts::followed_key::{RequestId, RequestStatus};
 use netsplit_parts::names;
 
 /// `write_request_timeout`.
@@ -128,13 +128,14 @@ impl Server {
         let RequestState::Write(write) = &mut in_flight.state else { return };
         let quota =
             write.missing.iter_mut().find(|quota| quota.includes(from.unwrap_or(self.me), &self.plan));
-        let (tracked, counts) = ((request.operation.key, id), quota.is_some());
+        let tracked = RequestId { key: request.operation.key, id };
+let counts = quota.is_some();
         // A datacenter that has its quorum cannot make up for another one.
         let quota = quota.filter(|quota| quota.required > 0 || write.answered);
         if let Some(from) = from {
             let Some(index) = write.silent.iter().position(|node| *node == from) else { return };
             write.silent.remove(index);
-            self.requests.0.respond(tracked, from, counts);
+            self.requests.respond(tracked, from, counts);
         }
         if let Some(quota) = quota {
             quota.required = quota.required.saturating_sub(1);
@@ -143,7 +144,7 @@ impl Server {
         let (cell, is_complete) = (write.cell, write.silent.is_empty());
         if write.acks == write.required {
             write.answered = true;
-            self.requests.0.finish(tracked, RequestStatus::Succeeded);
+            self.requests.finish(tracked, RequestStatus::Succeeded);
             let AfterWrite::Answer(answer) = write.after_write else { return self.prepare(id, ctx) };
             self.completed =
                 Some(CompletedOperation { id, key: request.operation.key, cell: Some(cell), is_write: true });
@@ -177,12 +178,12 @@ impl Server {
             return;
         }
         if self.config.write == Level::Any && is_hinted {
-            self.requests.0.finish((key, id), RequestStatus::Succeeded);
+            self.requests.finish(RequestId { key, id }, RequestStatus::Succeeded);
             return request.reply(Answer::Ok(None), ctx);
         }
-        self.requests.0.finish((key, id), RequestStatus::Failed);
+        self.requests.finish(RequestId { key, id }, RequestStatus::Failed);
         let silent = write.silent.first().copied().unwrap_or(self.me);
-        self.recent.0.held_up =
+        self.recent.held_up =
             Some(HeldUp { client: request.client, number: request.operation.number, replica: silent });
         ctx.notable(|| {
             let text = Text::new("cassandra-write-timeout").with("key", names::format_key(key));

@@ -76,7 +76,7 @@ use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::names;
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
-use netsplit_parts::record::{
+use netsplit_parts::record::{ServerCount, 
     Algorithm, Cap, Hues, Invariant, Leader, Needs, REPLICATION, SHARDING, Setup, System,
 };
 use netsplit_parts::roles;
@@ -108,7 +108,7 @@ static CEPH: Algorithm = Algorithm {
     semantics: 5,
     pattern: SHARDING,
     other_patterns: &[REPLICATION],
-    nodes: (3, 30, 12),
+    nodes: ServerCount { min: 3, max: 30, default: 12 },
     params: Config::TABLE,
     aliases: aliases::ALIASES,
     leader: Leader::OfKey,
@@ -120,7 +120,7 @@ static CEPH: Algorithm = Algorithm {
     messages: &concat_kinds::<{ REQUESTS.len() + Ceph::KINDS.len() }>(&[REQUESTS, Ceph::KINDS]),
     hues: Hues::Shards,
     series: view::Measured::SERIES,
-    lanes: &[("down", ""), ("out", "")],
+    lanes: &["down", "out"],
     actions: &[
         ActionKind::on_roles("mark_out", &["osd"]),
         ActionKind::on_roles("mark_in", &["osd"]),

@@ -68,7 +68,7 @@ messages! {
         /// that the activation is on disk.
         Info(Info): Vote TickSquare "pg_info",
         /// Requests a read lease until this time on the primary's clock.
-        Lease(Nanos): Append HollowSquare "pg_lease",
+        Lease(Nanos): Append HollowSquare "pg_lease" (heartbeat),
         /// Acknowledges the lease.
         LeaseAck(Nanos): Append TickSquare "pg_lease_ack",
         /// A replicated write. The flag is false if backfill will send the object later.
@@ -123,11 +123,11 @@ messages! {
         /// An operator's command to mark an OSD in (`true`) or out.
         Command(u32, bool): Client Hexagon "mon_command",
         /// A heartbeat, with the sender's epoch and the send time.
-        Ping(u32, Nanos): Append HollowSquare "osd_ping",
+        Ping(u32, Nanos): Append HollowSquare "osd_ping" (heartbeat),
         /// A heartbeat reply, with the sender's epoch and the ping's send time.
-        PingReply(u32, Nanos): Append TickSquare "osd_ping reply",
+        PingReply(u32, Nanos): Append TickSquare "osd_ping reply" (heartbeat),
         /// Tells the monitors that the sender is still running.
-        Beacon: VoteRequest Triangle "osd_beacon",
+        Beacon: VoteRequest Triangle "osd_beacon" (heartbeat),
         /// A message about a placement group: its ID, the sender's epoch and the content.
         Pg(u32, u32, PgMessage): [PgMessage],
     }

@@ -32,9 +32,9 @@ parameters! {
         scale: u64 = count(1, 1, 10_000),
         /// Whether the monitors mark down OSDs out automatically. Turning it off is like setting `noout`.
         marks_out: bool = switch(true).in_group("repair"),
-        /// osd_heartbeat_grace (ns). It has to exceed the time between two pings, which is up to 6 s.
+        /// osd_heartbeat_grace. It has to exceed the time between two pings, which is up to 6 s.
         grace: Nanos = duration(20 * SECOND, 10 * SECOND, 600 * SECOND).in_group("repair"),
-        /// mon_osd_down_out_interval (ns).
+        /// mon_osd_down_out_interval.
         out_after: Nanos = duration(600 * SECOND, SECOND, 86_400 * SECOND).in_group("repair"),
         /// osd_max_backfills.
         backfills: u32 = count(1, 1, 100).in_group("repair"),
@@ -42,7 +42,7 @@ parameters! {
         recovery: u32 = count(3, 1, 100).in_group("repair"),
         /// osd_max_pg_log_entries.
         log: u32 = count(10_000, 1, 100_000).in_group("repair"),
-        /// The time to read or write a whole object (ns).
+        /// The time to read or write a whole object.
         copy: Nanos = duration(20 * MILLISECOND, 0, 10 * SECOND).in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
         sync: Distribution = SYNC_TIME.in_group("machine"),
@@ -82,7 +82,7 @@ impl Config {
 
 /// Ceph's intervals and timeouts, divided by `scale`.
 impl Config {
-    /// Divides a duration (ns) by `scale`.
+    /// Divides a duration by `scale`.
     pub(crate) fn scaled(&self, duration: Nanos) -> Nanos {
         (duration / self.scale.max(1)).max(1)
     }

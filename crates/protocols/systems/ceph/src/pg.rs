@@ -63,7 +63,7 @@ pub struct Info {
     pub(crate) started: u32,
     /// The PG's history, as far as this OSD knows it.
     pub(crate) history: History,
-    /// The remaining time for which a lease from an earlier interval may be valid (ns).
+    /// The remaining time for which a lease from an earlier interval may be valid.
     pub(crate) readable: Nanos,
 }
 

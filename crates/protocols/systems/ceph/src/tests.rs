@@ -61,9 +61,9 @@ struct Completed {
 fn operations(observations: &[Observation]) -> Vec<Completed> {
     let mut all = Vec::new();
     for Observation { time, node, kind, .. } in observations {
-        let ObservationKind::Complete(number, outcome, _) = kind else { continue };
+        let ObservationKind::Complete { number, outcome, .. } = kind else { continue };
         let invocation = observations.iter().find_map(|other| match &other.kind {
-            ObservationKind::Invoke(operation, _) if other.node == *node && operation.number == *number => {
+            ObservationKind::Invoke { operation, .. } if other.node == *node && operation.number == *number => {
                 Some((operation, other.time))
             }
             _ => None,
@@ -84,7 +84,7 @@ fn operations(observations: &[Observation]) -> Vec<Completed> {
 fn note_times(observations: &[Observation], id: &str) -> Vec<Nanos> {
     let params = observations
         .iter()
-        .filter(|observation| matches!(&observation.kind, ObservationKind::Note(text, _) if text.id == id));
+        .filter(|observation| matches!(&observation.kind, ObservationKind::Note { text, .. } if text.id == id));
     params.map(|observation| observation.time).collect()
 }
 

@@ -3,7 +3,7 @@
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
-use netsplit_sim::view::{
+use netsplit_sim::view::{HashStep, LaneBand, TableRow, 
     Body, Cell, ClusterView, Detail, Item, KeyLocation, KeyMovement, KeyRange, Mark, NodeView, Partitioning,
     ServerShare, StoredData, Text, TreeRow, localized,
 };
@@ -100,22 +100,22 @@ pub(super) fn osd_view(daemon: &Osd, status: &NodeStatus, detail: Detail) -> Nod
     let objects = daemon.object_count();
     view.caption = localized("phrase-objects", &[("number", &objects)]);
     let led = daemon.groups.values().filter(|pg| pg.primary().is_some()).count();
-    view.items.push(Item::Fact(
+    view.items.push(Item::fact(
         "ceph-groups",
         localized("phrase-groups-and-led", &[("groups", &daemon.groups.len()), ("led", &led)]),
     ));
-    view.items.push(Item::Fact("ceph-epoch", daemon.maps.epoch().to_string()));
+    view.items.push(Item::fact("ceph-epoch", daemon.maps.epoch().to_string()));
     let cell = |(id, pg): (&u32, &Pg)| Cell {
         label: format!("{id:x}"),
         hue: pg.acting.first().map_or(0, |osd| osd + 1),
         solid: pg.copy.complete && pg.copy.missing.is_empty(),
     };
-    view.items.push(Item::Cells("ceph-copies", daemon.groups.iter().map(cell).collect()));
+    view.items.push(Item::Cells { label: "ceph-copies", cells: daemon.groups.iter().map(cell).collect() });
     if detail < Detail::Full {
         return view;
     }
     let capacity = daemon.plan.capacities[daemon.me as usize];
-    view.items.push(Item::Fact("ceph-disk", format!("{} %", objects as u64 * 100 / capacity.max(1))));
+    view.items.push(Item::fact("ceph-disk", format!("{} %", objects as u64 * 100 / capacity.max(1))));
     let size = daemon.plan.config.size as usize;
     let row = |(id, pg): (&u32, &Pg)| {
         let state = pg.primary().map(|primary| pg_state(pg, primary, size));
@@ -135,12 +135,12 @@ pub(super) fn osd_view(daemon: &Osd, status: &NodeStatus, detail: Detail) -> Nod
                 ("version", &format_args!("{}'{}", last.epoch, last.number)),
             ],
         );
-        (pg_name(*id), description, pg.acting.first().map_or(0, |osd| osd + 1))
+        TableRow { name: pg_name(*id), value: description, hue: pg.acting.first().map_or(0, |osd| osd + 1) }
     };
-    view.items.push(Item::Table("ceph-states", daemon.groups.iter().map(row).collect()));
+    view.items.push(Item::Table { label: "ceph-states", rows: daemon.groups.iter().map(row).collect() });
     if status.up {
         let leases = daemon.groups.values().filter_map(Pg::primary).map(|primary| primary.lease).min();
-        view.items.extend(leases.map(|lease| Item::Interval("ceph-lease", status.elapsed.min(lease), lease)));
+        view.items.extend(leases.map(|lease| Item::Interval { label: "ceph-lease", start: status.elapsed.min(lease), end: lease }));
     }
     view
 }
@@ -159,11 +159,11 @@ pub(super) fn monitor_view(monitor: &Monitor, _: &NodeStatus, detail: Detail) ->
             &[("part", &map.osds.iter().filter(|osd| counts(osd)).count()), ("total", &map.osds.len())],
         )
     };
-    view.items.push(Item::Fact("ceph-osds-up", count(|osd| osd.up)));
-    view.items.push(Item::Fact("ceph-osds-in", count(|osd| osd.is_in())));
+    view.items.push(Item::fact("ceph-osds-up", count(|osd| osd.up)));
+    view.items.push(Item::fact("ceph-osds-in", count(|osd| osd.is_in())));
     let mut tree = Vec::new();
     add_tree_rows(monitor, map, -(monitor.plan.crush.buckets.len() as i32), 0, &mut tree);
-    view.items.push(Item::Tree("ceph-tree", tree));
+    view.items.push(Item::Tree { label: "ceph-tree", rows: tree });
     view
 }
 
@@ -205,7 +205,7 @@ fn add_tree_rows(monitor: &Monitor, map: &OsdMap, id: i32, depth: u8, tree: &mut
 pub(super) fn add_objecter_items(objecter: &Objecter, detail: Detail, view: &mut NodeView) {
     if detail > Detail::Dot {
         let epoch = objecter.maps.as_ref().map_or(0, Maps::epoch);
-        view.items.push(Item::Fact("ceph-epoch", epoch.to_string()));
+        view.items.push(Item::fact("ceph-epoch", epoch.to_string()));
     }
 }
 
@@ -311,7 +311,7 @@ impl Overview for Member {
             let lanes = [("down", !state.up), ("out", !state.is_in())];
             let name = || format!("n{}", osd + 1);
             view.bands.extend(
-                lanes.into_iter().filter(|(_, is_shown)| *is_shown).map(|(lane, _)| (lane, name(), osd + 1)),
+                lanes.into_iter().filter(|(_, is_shown)| *is_shown).map(|(lane, _)| LaneBand { lane, label: name(), hue: osd + 1 }),
             );
         }
         let misrouted = cluster.osds.iter().map(|osd| osd.misrouted).sum::<u64>();
@@ -328,11 +328,7 @@ impl Overview for Member {
         let (key, map) = (names::parse_key(key), cluster.maps.last());
         let group = plan.group(key);
         let (up_set, acting) = (map.up(group), map.acting(group));
-        let hash = vec![
-            ("ceph-hash", format!("{:#010x}", hash::object_hash(names::raw_key(key).as_bytes()))),
-            ("ceph-group", pg_name(group)),
-            ("ceph-crush", osd_names(&up_set)),
-        ];
+        let hash = vec![HashStep { label: "ceph-hash", value: format!("{:#010x}", hash::object_hash(names::raw_key(key).as_bytes())) }, HashStep { label: "ceph-group", value: pg_name(group) }, HashStep { label: "ceph-crush", value: osd_names(&up_set) }];
         let owner = acting.first().copied();
         let way = match owner {
             Some(owner) => Text::new("ceph-way").with("epoch", map.epoch).with("owner", NodeId(owner)),

@@ -51,7 +51,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
-use netsplit_parts::record::{Algorithm, Invariant, Setup, Start, System};
+use netsplit_parts::record::{ServerCount, Algorithm, Invariant, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
 /// Everything that this crate registers.
@@ -77,13 +77,13 @@ static FAULT_MODEL: FaultModel = FaultModel {
 pub static CHAIN: Algorithm = Algorithm {
     id: "chain",
     semantics: 2,
-    nodes: (1, 15, 4),
+    nodes: ServerCount { min: 1, max: 15, default: 4 },
     params: Config::TABLE,
     leader: netsplit_parts::record::Leader::Marked("server"),
     roles: &[SERVER, MASTER, CLIENT],
     messages: &concat_kinds::<{ REQUESTS.len() + Chain::KINDS.len() }>(&[REQUESTS, Chain::KINDS]),
     series: view::Measured::SERIES,
-    lanes: &[("heads", ""), ("tails", "")],
+    lanes: &["heads", "tails"],
     promises,
     invariants: &[
         // Only reads rely on leases, so the order of writes assumes nothing about clocks.
@@ -111,7 +111,7 @@ parameters! {
 }
 
 impl Config {
-    /// The length of a read lease (ns), counted from when the heartbeat was sent. It is a fifth shorter than
+    /// The length of a read lease, counted from when the heartbeat was sent. It is a fifth shorter than
     /// the master's failure timeout, so the lease expires first as long as clocks drift by less than that.
     fn lease_duration(&self) -> Nanos {
         self.patience / 5 * 4

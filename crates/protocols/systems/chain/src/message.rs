@@ -19,7 +19,7 @@ pub struct Alive {
     pub(crate) incarnation: u32,
     /// Whether the server has the full state on disk.
     pub(crate) has_full_state: bool,
-    /// When the heartbeat was sent, by the server's clock (ns).
+    /// When the heartbeat was sent, by the server's clock.
     pub(crate) sent: Nanos,
 }
 
@@ -39,9 +39,8 @@ messages! {
     #[derive(PartialEq, Eq, Hash)]
     pub enum Chain {
         /// A heartbeat to the master.
-        Heartbeat(Alive): Append HollowSquare "Heartbeat",
-        /// The master's chain configuration. If it renews a lease, it also has the send time of the heartbeat
-        /// (ns).
+        Heartbeat(Alive): Append HollowSquare "Heartbeat" (heartbeat),
+        /// The master's chain configuration. If it renews a lease, it also has the send time of the heartbeat.
         Configuration(Arc<Plan>, Option<Nanos>): Vote Triangle "Chain",
         /// Tells the predecessor where to resume sending.
         Resume(Resume): Data Diamond,

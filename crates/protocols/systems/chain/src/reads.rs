@@ -80,7 +80,7 @@ impl Server {
 
     /// Answers a read with the key's value as of write `version`.
     fn answer_read(&mut self, request: &Request, version: u64, ctx: &mut Ctx<'_, Member>) {
-        self.reads_answered.0 += 1;
+        *self.reads_answered += 1;
         request.reply(Answer::Ok(self.value(request.operation.key, version)), ctx);
     }
 

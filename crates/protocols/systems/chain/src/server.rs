@@ -89,9 +89,9 @@ impl Server {
             waiting_reads: Vec::new(),
             asked: 0,
             disk: Durable::default(),
-            reads_answered: DisplayOnly(0),
-            commit_before_crash: DisplayOnly(0),
-            skipped: DisplayOnly(None),
+            reads_answered: DisplayOnly::new(0),
+            commit_before_crash: DisplayOnly::new(0),
+            skipped: DisplayOnly::new(None),
         }
     }
 
@@ -223,7 +223,7 @@ impl Server {
                     || update.number > last && self.config.broken == PlantedBug::NoResend
                 {
                     if update.number > last + 1 {
-                        self.skipped.0 = Some((last, update.number - 1));
+                        *self.skipped = Some((last, update.number - 1));
                     }
                     self.apply(&update, ctx);
                 } else if update.number > last {
@@ -275,8 +275,8 @@ impl Role<Member> for Server {
     }
 
     fn keep_display_state(&mut self, crashed: &Self) {
-        self.commit_before_crash.0 =
-            if crashed.can_read { crashed.clean } else { crashed.commit_before_crash.0 };
+        *self.commit_before_crash =
+            if crashed.can_read { crashed.clean } else { *crashed.commit_before_crash };
         self.reads_answered = crashed.reads_answered;
     }
 
@@ -290,7 +290,7 @@ impl Role<Member> for Server {
         self.disk.retry(ctx);
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(&request, false, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(message) => self.handle(from, message, ctx),
         }
     }

@@ -2,7 +2,7 @@
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
+use netsplit_sim::view::{LaneBand, TableRow, Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
 
 use super::{Master, Member, Server, scene};
 use netsplit_parts::client::Client;
@@ -48,17 +48,17 @@ pub(super) fn server(server: &Server, detail: Detail) -> NodeView {
     }
     let Some(state) = &server.state else { return view };
     view.caption = localized("phrase-part-of-total", &[("part", &server.clean), ("total", &state.last)]);
-    view.items.push(Item::Fact("chain-last", state.last.to_string()));
-    view.items.push(Item::Fact("chain-clean", server.clean.to_string()));
+    view.items.push(Item::fact("chain-last", state.last.to_string()));
+    view.items.push(Item::fact("chain-clean", server.clean.to_string()));
     let cell = |key| Cell { label: names::format_key(key), hue: 0, solid: false };
     let sent = server.sent.iter().map(|sent| cell(sent.update.request.operation.key)).collect();
-    view.items.push(Item::Cells("chain-sent", sent));
+    view.items.push(Item::Cells { label: "chain-sent", cells: sent });
     if detail == Detail::Full {
-        view.items.push(Item::Fact("chain-epoch", server.plan.epoch.to_string()));
-        view.items.push(Item::Fact("chain-asked", server.asked.to_string()));
+        view.items.push(Item::fact("chain-epoch", server.plan.epoch.to_string()));
+        view.items.push(Item::fact("chain-asked", server.asked.to_string()));
         let values =
-            state.store.iter().map(|(key, value)| (names::format_key(key), names::format_value(value), 0));
-        view.items.push(Item::Table("values", values.collect()));
+            state.store.iter().map(|(key, value)| TableRow { name: names::format_key(key), value: names::format_value(value), hue: 0 });
+        view.items.push(Item::Table { label: "values", rows: values.collect() });
     }
     view
 }
@@ -68,8 +68,8 @@ pub(super) fn master(master: &Master, detail: Detail) -> NodeView {
     view.hue = master.plan.epoch as u32;
     if detail > Detail::Dot {
         let names: Vec<String> = master.plan.members.iter().map(|member| name(member.node)).collect();
-        view.items.push(Item::Fact("chain-order", names.join(" → ")));
-        view.items.push(Item::Fact("chain-epoch", master.plan.epoch.to_string()));
+        view.items.push(Item::fact("chain-order", names.join(" → ")));
+        view.items.push(Item::fact("chain-epoch", master.plan.epoch.to_string()));
     }
     view
 }
@@ -87,10 +87,10 @@ impl Overview for Member {
             measured.asked += server.asked as f64;
             let label = || name(NodeId(*index as u32));
             if server.position() == Some(0) {
-                view.bands.push(("heads", label(), *index as u32 + 1));
+                view.bands.push(LaneBand { lane: "heads", label: label(), hue: *index as u32 + 1 });
             }
             if server.is_tail() {
-                view.bands.push(("tails", label(), *index as u32 + 1));
+                view.bands.push(LaneBand { lane: "tails", label: label(), hue: *index as u32 + 1 });
             }
         }
         view.values = measured.values();

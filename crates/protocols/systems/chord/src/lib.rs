@@ -25,7 +25,7 @@ use std::rc::Rc;
 use netsplit_parts::declare::{count, duration};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::node_roles::SERVER;
-use netsplit_parts::record::{Algorithm, Hues, SHARDING, Setup, System, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, Hues, SHARDING, Setup, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::Cluster;
 use netsplit_sim::network::Transport;
@@ -52,7 +52,7 @@ static CHORD: Algorithm = Algorithm {
     id: "chord",
     semantics: 2,
     pattern: SHARDING,
-    nodes: (2, 1000, 10),
+    nodes: ServerCount { min: 2, max: 1000, default: 10 },
     spares: SPARES,
     params: Config::TABLE,
     roles: &[SERVER],

@@ -23,9 +23,9 @@ messages! {
         /// Says that the sender may be the receiver's predecessor.
         Notify: Gossip Hexagon,
         /// Asks whether a node is still a member.
-        Ping(RequestId): Append HollowSquare,
+        Ping(RequestId): Append HollowSquare (heartbeat),
         /// The reply to `Ping`.
-        Pong(RequestId): Append TickSquare,
+        Pong(RequestId): Append TickSquare (heartbeat),
         /// The reply of a node that has not joined. It counts as a failure.
         Refused(RequestId): Gossip HollowTriangle,
         /// An operator's order to form a new ring of these nodes.

@@ -47,7 +47,7 @@ use netsplit_parts::declare::{concat_kinds, count, duration, switch};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup, Start, System};
+use netsplit_parts::record::{ServerCount, FormerMessage, Algorithm, Hues, Invariant, SHARDING, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use ownership::Rings;
 
@@ -66,19 +66,19 @@ pub static CONSISTENT_HASHING: Algorithm = Algorithm {
     id: "consistent_hashing",
     semantics: 3,
     pattern: SHARDING,
-    nodes: (1, 50, 5),
+    nodes: ServerCount { min: 1, max: 50, default: 5 },
     spares: 1,
     params: Config::TABLE,
     messages: &concat_kinds::<{ REQUESTS.len() + Move::KINDS.len() }>(&[REQUESTS, Move::KINDS]),
     former: &[
-        ("Hand over", "Handover request"),
-        ("Handed over", "Handover"),
-        ("New map", "Ring update"),
-        ("Who leaves", "Leave notice"),
+        FormerMessage { name: "Hand over", successor: Some("Handover request") },
+        FormerMessage { name: "Handed over", successor: Some("Handover") },
+        FormerMessage { name: "New map", successor: Some("Ring update") },
+        FormerMessage { name: "Who leaves", successor: Some("Leave notice") },
     ],
     layout: Layout::Ring,
     series: view::Measured::SERIES,
-    lanes: &[("members", "")],
+    lanes: &["members"],
     actions: &[ActionKind::on_system("add_node"), ActionKind::on_server("decommission")],
     hues: Hues::Shards,
     // In an open loop, a request that waits for a failed owner does not hold up those for other keys.

@@ -85,10 +85,10 @@ impl<'a> Ring<'a> {
                 if !entries.contains(&entry.0) {
                     entries.push(entry.0);
                 }
-                failures += client.counts().1;
+                failures += client.counts().failed;
             }
         }
-        let all_failures: u64 = self.clients.iter().map(|(_, client)| client.counts().1).sum();
+        let all_failures: u64 = self.clients.iter().map(|(_, client)| client.counts().failed).sum();
         let wait = match self.clients.first()?.1.config().route {
             Route::Leader => Reason::degrading(Text::new("why-hash-ring-failover")),
             Route::Sticky => Reason::degrading(Text::new("why-hash-ring-entry"))

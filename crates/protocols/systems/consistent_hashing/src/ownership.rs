@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use netsplit_sim::small::{Map, Set};
 
-use netsplit_parts::hashing::{Ring, ring_position};
+use netsplit_parts::hashing::{RingPoint, Ring, ring_position};
 
 /// The first preloaded key. Preloaded keys give rebalancing data to move, and clients never use them.
 pub(super) const FIRST_PRELOADED_KEY: u64 = 1 << 40;
@@ -60,12 +60,12 @@ impl Rings {
 
     /// An arc's initial owner.
     pub(super) fn initial_owner(&self, arc: u32) -> u32 {
-        self.after.points().get(arc as usize).map_or(0, |(point, _)| self.before.owner(*point))
+        self.after.points().get(arc as usize).map_or(0, |RingPoint { position: point, .. }| self.before.owner(*point))
     }
 
     /// Whether the joiner gets an arc.
     fn moves_to_joiner(&self, arc: u32) -> bool {
-        self.after.points().get(arc as usize).is_some_and(|(_, node)| *node == self.members)
+        self.after.points().get(arc as usize).is_some_and(|RingPoint { node, .. }| *node == self.members)
     }
 }
 
@@ -158,7 +158,7 @@ impl Ownership {
         let points = self.rings.after.points();
         let is_present = |node: &u32| !self.leaving.contains(node) && (self.joined || *node != self.joiner());
         let (before, from) = points.split_at((arc as usize).min(points.len()));
-        from.iter().chain(before).map(|(_, node)| *node).find(is_present)
+        from.iter().chain(before).map(|RingPoint { node, .. }| *node).find(is_present)
     }
 
     /// Whether an arc's keys should be copied to the server `to`.

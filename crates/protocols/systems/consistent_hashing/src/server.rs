@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use netsplit_parts::followed_key::{RequestKind, RequestLog};
+use netsplit_parts::followed_key::{RequestId, RequestKind, RequestLog};
 use netsplit_parts::rate::Rate;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function};
@@ -121,10 +121,11 @@ impl Shard {
         let op = request.operation;
         let arc = self.ownership.rings.arc(op.key);
         if hops == 0 && RequestLog::covers(op.key) {
-            let (log, tracked) = (&mut self.entered_requests.0, (op.key, op.number));
+            let log = &mut self.entered_requests;
+let tracked = RequestId { key: op.key, id: op.number };
             log.begin(
                 tracked,
-                (request.client, NodeId(self.ownership.me)),
+                request.client, NodeId(self.ownership.me),
                 RequestKind::Other,
                 ctx.time_for_scene(),
             );
@@ -151,7 +152,7 @@ impl Shard {
             return;
         }
         self.requests += 1;
-        self.request_rate.0.record(ctx.elapsed());
+        self.request_rate.record(ctx.elapsed());
         match op.function {
             Function::Read | Function::Call => {
                 let answer = Answer::Ok(self.items.get(&op.key).copied());
@@ -279,7 +280,7 @@ impl Node for Shard {
     fn receive(&mut self, from: NodeId, message: Envelope<Move>, ctx: &mut Ctx<'_, Self>) {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.request(request, 0, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(message) => self.handle(from, message, ctx),
         }
     }

@@ -3,13 +3,14 @@
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
-use netsplit_sim::view::{
+use netsplit_sim::view::{LaneBand, HashStep, TableRow, 
     Body, ClusterView, Detail, Item, KeyLocation, KeyMovement, Mark, NodeView, Partitioning, RingArc,
     ServerShare, StoredData, Text, localized,
 };
 
 use super::ownership::{FIRST_PRELOADED_KEY, OwnershipRecord, Rings};
 use super::server::Shard;
+use netsplit_parts::hashing::RingPoint;
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, share};
 use netsplit_parts::host::{ClientTotals, Overview};
@@ -49,21 +50,17 @@ pub(super) fn shard(shard: &Shard, status: &NodeStatus, detail: Detail) -> NodeV
             "ring-is-leaving"
         })));
     }
-    view.items.push(Item::Fact("ring-keys", owned_keys.to_string()));
+    view.items.push(Item::fact("ring-keys", owned_keys.to_string()));
     if status.up {
-        view.items.push(Item::Fact("ring-requests", shard.requests.to_string()));
+        view.items.push(Item::fact("ring-requests", shard.requests.to_string()));
     }
     if detail == Detail::Full {
-        view.items.push(Item::Fact("ring-orphans", shard.orphaned_keys.to_string()));
+        view.items.push(Item::fact("ring-orphans", shard.orphaned_keys.to_string()));
         let rows =
             shard.items.iter().take_while(|(key, _)| **key < FIRST_PRELOADED_KEY).map(|(key, value)| {
-                (
-                    names::format_key(*key),
-                    names::format_value(*value),
-                    shard.ownership.owner(shard.ownership.rings.arc(*key)) + 1,
-                )
+                TableRow { name: names::format_key(*key), value: names::format_value(*value), hue: shard.ownership.owner(shard.ownership.rings.arc(*key)) + 1 }
             });
-        view.items.push(Item::Table("values", rows.collect()));
+        view.items.push(Item::Table { label: "values", rows: rows.collect() });
     }
     view
 }
@@ -91,8 +88,8 @@ fn ring_arcs(servers: &[(usize, &Shard)], rings: &Rings, joined: bool) -> Vec<Ri
             .find(|ownership| ownership.me == node && ownership.is_leaving())
     };
     let mut arcs = Vec::new();
-    for (index, (point, node)) in points.iter().enumerate() {
-        let before = points[(index + points.len() - 1) % points.len()].0;
+    for (index, RingPoint { position: point, node }) in points.iter().enumerate() {
+        let before = points[(index + points.len() - 1) % points.len()].position;
         let old = rings.before.owner(*point);
         let pending = *node == rings.members && !handed_over.is_some_and(|moved| moved.contains(&old));
         let arc = rings.after.successor_index(*point) as u32;
@@ -141,11 +138,7 @@ impl Overview for Shard {
             .map(|(_, server)| server.ownership.me)
             .collect();
         let members = rings.members + u32::from(joined);
-        view.bands.push((
-            "members",
-            localized("phrase-shards", &[("number", &(members - departed.len() as u32))]),
-            0,
-        ));
+        view.bands.push(LaneBand { lane: "members", label: localized("phrase-shards", &[("number", &(members - departed.len() as u32))]), hue: 0 });
         // Going from n to n - 1 servers, hash mod N leaves only one in n of the unmoved keys in place.
         let (mut moved, mut modulo) =
             if joined { (rings.moved_share, rings.modulo_share) } else { (0.0, 0.0) };
@@ -188,7 +181,7 @@ impl Overview for Shard {
         let mut route = vec![Text::new("ring-way-any")];
         route.extend(believed_owner.map(|owner| Text::new("ring-way-owner").with("owner", NodeId(owner))));
         Some(KeyLocation {
-            hash: vec![("ring-token", format!("{position:016x}"))],
+            hash: vec![HashStep { label: "ring-token", value: format!("{position:016x}") }],
             ring_position: Some((position >> 32) as u32),
             owner,
             next_owner: successor.filter(|successor| Some(*successor) != believed_owner),

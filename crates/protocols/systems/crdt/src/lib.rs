@@ -63,7 +63,7 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::{Model, Object, ReplicatedType};
-use netsplit_parts::record::{
+use netsplit_parts::record::{ServerCount, 
     Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, Needs, REPLICATION, Setup, Start, System, Uses,
 };
 
@@ -99,12 +99,12 @@ const LINEARIZABLE: Invariant = Invariant::equivalent_to("linearizable", "latest
 const REPLICAS: Algorithm = Algorithm {
     pattern: EVENTUAL_CONSISTENCY,
     other_patterns: &[REPLICATION],
-    message_prefix: "crdt",
-    nodes: (2, clock::SITES as u32, 3),
+    message_prefix: Some("crdt"),
+    nodes: ServerCount { min: 2, max: clock::SITES as u32, default: 3 },
     messages: &concat_kinds::<{ REQUESTS.len() + Gossip::KINDS.len() }>(&[REQUESTS, Gossip::KINDS]),
     hues: Hues::Shards,
     series: view::Measured::SERIES,
-    lanes: &[("agreement", "")],
+    lanes: &["agreement"],
     transport: Transport::Datagram,
     uses: |_| Uses::DATA,
     promises,

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::draw::{self, Purpose};
-use netsplit_sim::history::{Cause, Function, Operation};
+use netsplit_sim::history::{Conditional, Cause, Function, Operation};
 use netsplit_sim::node::{Ctx, Message as _, Node, NodeId, NodeStatus};
 use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
@@ -218,12 +218,12 @@ impl Replica {
                 ctx.note(|| {
                     Text::new("crdt-none-left").with("client", request.client).with("left", remaining)
                 });
-                Answer::Ok(Some(0))
+                Answer::Ok(Conditional::DECLINED)
             }
             (function, Some(edits)) => {
                 let has_effect = self.update(&op, edits, ctx);
                 let is_removal = matches!(function, Function::Remove | Function::Erase);
-                Answer::Ok(is_removal.then_some(u64::from(has_effect)))
+                Answer::Ok(Conditional::applied_if(has_effect).encode().filter(|_| is_removal))
             }
         };
         self.after_sync(AfterSync::Answer { request, answer, last_update: self.local_update_count() }, ctx);
@@ -341,14 +341,14 @@ impl Replica {
     fn send(&mut self, to: NodeId, message: Gossip, ctx: &mut Ctx<'_, Self>) {
         self.sent += u64::from(message.bytes());
         if !matches!(message, Gossip::DeltaAck(_) | Gossip::OperationAck(_)) {
-            self.last_message_bytes.0 = message.bytes();
+            *self.last_message_bytes = message.bytes();
         }
         ctx.send(to, Envelope::Server(message));
     }
 
     /// Adds the current state to the history that the stage shows.
     fn record(&mut self, source: Source, ctx: &Ctx<'_, Self>) {
-        self.history.0.record(&self.durable.state, source, ctx.elapsed());
+        self.history.record(&self.durable.state, source, ctx.elapsed());
     }
 
     /// Sends each peer the local updates that are due.
@@ -389,7 +389,7 @@ impl Node for Replica {
         self.disk.retry(ctx);
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(message) => self.handle_gossip(from, message, ctx),
         }
         if !self.latest_event.created.is_empty() {

@@ -128,10 +128,10 @@ impl Rules {
     }
 }
 
-const COUNTERS: Parameter<Kind> = choice(&[("pn", ""), ("g", ""), ("largest", ""), ("added", "")]);
-const REGISTERS: Parameter<Kind> = choice(&[("last_writer", ""), ("multi_value", ""), ("arrival", "")]);
-const SETS: Parameter<Kind> = choice(&[("add_wins", ""), ("plain", "")]);
-const TEXTS: Parameter<Kind> = choice(&[("rga", ""), ("index", "")]);
+const COUNTERS: Parameter<Kind> = choice(&["pn", "g", "largest", "added"]);
+const REGISTERS: Parameter<Kind> = choice(&["last_writer", "multi_value", "arrival"]);
+const SETS: Parameter<Kind> = choice(&["add_wins", "plain"]);
+const TEXTS: Parameter<Kind> = choice(&["rga", "index"]);
 
 /// The number of shared parameters: the replica settings, the type and the planted bug.
 const SHARED_PARAM_COUNT: usize = Config::TABLE.len() + 2;
@@ -142,9 +142,9 @@ const fn table(kind: Parameter<Kind>, bug: Parameter<PlantedBug>) -> [Param; SHA
 
 /// Parameters of counters. With `check`, a site rejects decrements that exceed its local value.
 pub(crate) const COUNTER: &[Param] = &concat::<Param, { SHARED_PARAM_COUNT + 1 }>(&[
-    &table(COUNTERS, choice(&[("none", ""), ("adds", ""), ("twice", "")])),
+    &table(COUNTERS, choice(&["none", "adds", "twice"])),
     &[switch(false).param("check")],
 ]);
-pub(crate) const REGISTER: &[Param] = &table(REGISTERS, choice(&[("none", ""), ("one_value", "")]));
-pub(crate) const SET: &[Param] = &table(SETS, choice(&[("none", ""), ("no_context", "")]));
-pub(crate) const TEXT: &[Param] = &table(TEXTS, choice(&[("none", ""), ("no_order", "")]));
+pub(crate) const REGISTER: &[Param] = &table(REGISTERS, choice(&["none", "one_value"]));
+pub(crate) const SET: &[Param] = &table(SETS, choice(&["none", "no_context"]));
+pub(crate) const TEXT: &[Param] = &table(TEXTS, choice(&["none", "no_order"]));

@@ -3,7 +3,7 @@
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::{Map, Set};
-use netsplit_sim::view::{
+use netsplit_sim::view::{LaneBand, PeerState, TableRow, 
     Body, Cell, ClusterView, Detail, Item, NodeView, StoredData as Held, TreeRow, localized,
 };
 
@@ -161,22 +161,22 @@ pub(super) fn replica(replica: &Replica, status: &NodeStatus, detail: Detail) ->
         view.caption = if is_only_object { caption(value) } else { keyed_caption(*key, value) };
         let parts = parts(object, replica.sites);
         if !parts.is_empty() {
-            view.items.push(Item::Cells("crdt-parts", parts));
+            view.items.push(Item::Cells { label: "crdt-parts", cells: parts });
         }
     }
     let vector = replica.durable.state.seen.vector();
-    view.items.push(Item::Fact("crdt-seen", vector.iter().sum::<u64>().to_string()));
+    view.items.push(Item::fact("crdt-seen", vector.iter().sum::<u64>().to_string()));
     if status.up {
         match replica.config.by {
             ReplicationMode::State => {}
             ReplicationMode::Delta => {
-                view.items.push(Item::Fact("crdt-deltas", replica.deltas.len().to_string()))
+                view.items.push(Item::fact("crdt-deltas", replica.deltas.len().to_string()))
             }
             ReplicationMode::Operations => {
-                view.items.push(Item::Fact("crdt-early", replica.cast.buffered().len().to_string()))
+                view.items.push(Item::fact("crdt-early", replica.cast.buffered().len().to_string()))
             }
         }
-        view.items.push(Item::Fact("crdt-sent", format!("{:.1} KB", replica.sent as f64 / 1000.0)));
+        view.items.push(Item::fact("crdt-sent", format!("{:.1} KB", replica.sent as f64 / 1000.0)));
     }
     if detail == Detail::Full {
         add_full_detail(replica, status, &mut view);
@@ -186,35 +186,31 @@ pub(super) fn replica(replica: &Replica, status: &NodeStatus, detail: Detail) ->
 
 fn add_full_detail(replica: &Replica, status: &NodeStatus, view: &mut NodeView) {
     let vector = replica.durable.state.seen.vector();
-    let seen = (0..replica.sites).map(|site| (site, vector[site as usize].to_string(), site + 1));
-    view.items.push(Item::Matrix("crdt-vector", seen.collect()));
+    let seen = (0..replica.sites).map(|site| PeerState { node: site, state: vector[site as usize].to_string(), hue: site + 1 });
+    view.items.push(Item::Matrix { label: "crdt-vector", peers: seen.collect() });
     let acked_and_total = |site: u32| match replica.config.by {
         ReplicationMode::Delta => (replica.deltas.acked_by(site), replica.durable.count),
         _ => (replica.cast.acked_by(site), vector[replica.me as usize]),
     };
     if status.up && replica.config.by != ReplicationMode::State {
         let row = |site: u32| {
-            (
-                site,
-                localized(
+            PeerState { node: site, state: localized(
                     "phrase-part-of-total",
                     &[("part", &acked_and_total(site).0), ("total", &acked_and_total(site).1)],
-                ),
-                site + 1,
-            )
+                ), hue: site + 1 }
         };
-        view.items.push(Item::Matrix("crdt-acks", replica.others().map(row).collect()));
+        view.items.push(Item::Matrix { label: "crdt-acks", peers: replica.others().map(row).collect() });
     }
     let objects = &replica.durable.state.objects;
     let rows = objects.keys().map(|key| {
         let value = replica.value(*key);
-        (names::format_key(*key), value_label(&value), value.hue())
+        TableRow { name: names::format_key(*key), value: value_label(&value), hue: value.hue() }
     });
-    view.items.push(Item::Table("values", rows.collect()));
+    view.items.push(Item::Table { label: "values", rows: rows.collect() });
     if let Some(Object::Text(text)) = objects.values().next()
         && (1..=MAX_TREE_LETTERS).contains(&text.letters().len())
     {
-        view.items.push(Item::Tree("crdt-tree", tree(text.letters())));
+        view.items.push(Item::Tree { label: "crdt-tree", rows: tree(text.letters()) });
     }
 }
 
@@ -244,7 +240,7 @@ impl Overview for Replica {
             sent: sent as f64 / 1000.0,
         };
         ClusterView {
-            bands: vec![("agreement", localized(label, &[]), if divergent_keys == 0 { 3 } else { 2 })],
+            bands: vec![LaneBand { lane: "agreement", label: localized(label, &[]), hue: if divergent_keys == 0 { 3 } else { 2 } }],
             values: measured.values(),
             ..ClusterView::default()
         }

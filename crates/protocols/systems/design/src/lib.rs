@@ -34,7 +34,7 @@ use netsplit_parts::build_on_demand;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, Needs, Pattern, System, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, Invariant, Needs, Pattern, System, Uses};
 use netsplit_sim::declare::{ActionKind, Layout, NodeRole};
 
 pub use build::{BuiltMember, build};
@@ -70,7 +70,7 @@ pub static DESIGN: Algorithm = Algorithm {
     id: "design",
     pattern: &ARCHITECTURE,
     semantics: 9,
-    nodes: (0, 0, 0),
+    nodes: ServerCount { min: 0, max: 0, default: 0 },
     // Indexed by `Category`. Those from "balancer" to "processor" are for the stand-ins of existing systems' servers.
     roles: &[
         NodeRole { id: "users", prefix: "c", tier: 0, client: true },
@@ -89,7 +89,7 @@ pub static DESIGN: Algorithm = Algorithm {
     messages: message::Kind::KINDS,
     layout: Layout::Tiers,
     series: Measured::SERIES,
-    lanes: &[("bottleneck", "")],
+    lanes: &["bottleneck"],
     actions: &[ActionKind::on_system(PURGE)],
     uses: |_| Uses::DATA,
     promises: |_| promises::ALL.to_vec(),

@@ -204,7 +204,7 @@ parameters! {
     /// An external API.
     pub(crate) struct ApiConfig {
         effect: Effect = Effect::OPTION,
-        work: Distribution = distribution(LogNormal(100 * MILLISECOND, 0.3), HOUR),
+        work: Distribution = distribution(LogNormal { median: 100 * MILLISECOND, sigma: 0.3 }, HOUR),
         workers: u32 = count(100, 1, MAX_WORKERS),
         /// The number of requests that can wait for a worker, or 0 for no limit.
         queue_limit: u32 = count(0, 0, MAX_QUEUE_LIMIT),

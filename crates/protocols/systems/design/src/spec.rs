@@ -4,7 +4,7 @@
 
 use netsplit_parts::keyhash::kafka_partition;
 use netsplit_parts::names::raw_key;
-use netsplit_parts::record::Algorithm;
+use netsplit_parts::record::{ServerCount, Algorithm};
 use netsplit_parts::workload::Workload;
 use netsplit_sim::declare::{Param, Settings, Value};
 use netsplit_sim::time::{MICROSECOND, Nanos};
@@ -31,8 +31,7 @@ const WORKER_PREFIX: &str = "worker";
 #[derive(Debug)]
 pub struct PartKind {
     pub category: Category,
-    /// The number of its nodes, as `(min, max, default)`.
-    pub nodes: (u32, u32, u32),
+    pub nodes: ServerCount,
     /// The prefix of its nodes' names: `n` gives `checkout.n1`.
     pub prefix: &'static str,
     /// Its parameters. Their texts have the Fluent ids `design-<category>-<parameter>`.
@@ -41,24 +40,24 @@ pub struct PartKind {
 
 /// The kinds of part that this crate simulates.
 pub static PART_KINDS: &[PartKind] = &[
-    PartKind { category: Category::Users, nodes: (1, 20, 1), prefix: "c", params: UsersConfig::TABLE },
+    PartKind { category: Category::Users, nodes: ServerCount { min: 1, max: 20, default: 1 }, prefix: "c", params: UsersConfig::TABLE },
     PartKind {
         category: Category::Service,
-        nodes: (1, MAX_INSTANCES, 2),
+        nodes: ServerCount { min: 1, max: MAX_INSTANCES, default: 2 },
         prefix: "n",
         params: ServiceConfig::TABLE,
     },
     PartKind {
         category: Category::Cache,
-        nodes: (1, MAX_INSTANCES, 1),
+        nodes: ServerCount { min: 1, max: MAX_INSTANCES, default: 1 },
         prefix: "n",
         params: CacheConfig::TABLE,
     },
-    PartKind { category: Category::Cdn, nodes: (1, 50, 2), prefix: "n", params: CdnConfig::TABLE },
-    PartKind { category: Category::Api, nodes: (1, 1, 1), prefix: "n", params: ApiConfig::TABLE },
+    PartKind { category: Category::Cdn, nodes: ServerCount { min: 1, max: 50, default: 2 }, prefix: "n", params: CdnConfig::TABLE },
+    PartKind { category: Category::Api, nodes: ServerCount { min: 1, max: 1, default: 1 }, prefix: "n", params: ApiConfig::TABLE },
     PartKind {
         category: Category::GlobalBalancer,
-        nodes: (1, 20, 2),
+        nodes: ServerCount { min: 1, max: 20, default: 2 },
         prefix: "n",
         params: GlobalBalancerConfig::TABLE,
     },
@@ -145,7 +144,7 @@ impl Part {
             name: name.to_owned(),
             title: name.to_owned(),
             category,
-            nodes: kind.map_or(0, |kind| kind.nodes.2),
+            nodes: kind.map_or(0, |kind| kind.nodes.default),
             settings: Settings::defaults(kind.map_or(&[], |kind| kind.params)),
             calls: None,
             steps: Vec::new(),

@@ -99,7 +99,7 @@ impl Role<Member> for Enactor {
     fn observe(&self, _: &NodeStatus, _: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Ring, "role-dns-enactor");
         if self.plan > 0 {
-            view.items.push(Item::Fact("dns-plan", self.plan.to_string()));
+            view.items.push(Item::fact("dns-plan", self.plan.to_string()));
         }
         view
     }

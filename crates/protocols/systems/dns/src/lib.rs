@@ -22,7 +22,7 @@ use netsplit_parts::host::hosted_cluster;
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, OPERATIONS, Setup, System, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, Invariant, OPERATIONS, Setup, System, Uses};
 use netsplit_parts::{build_on_demand, parameters};
 use netsplit_sim::declare::{ActionKind, Aspect, Condition, NodeRole, Promise, Settings};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -56,7 +56,7 @@ static FAULT_MODEL: FaultModel = FaultModel {
 static DNS: Algorithm = Algorithm {
     id: "dns",
     pattern: OPERATIONS,
-    nodes: (1, 5, 3),
+    nodes: ServerCount { min: 1, max: 5, default: 3 },
     params: Config::TABLE,
     roles: &[
         NodeRole { id: "enactor", prefix: "e", tier: 2, client: false },

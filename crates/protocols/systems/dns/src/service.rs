@@ -149,7 +149,7 @@ impl Role<Member> for Service {
         let facts = [("dns-active", active), ("dns-oldest", oldest), ("dns-newest", newest)];
         let mut view = NodeView::new(Body::Ring, "role-dns-service");
         view.caption = format!("#{active}");
-        view.items.extend(facts.map(|(label, plan)| Item::Fact(label, plan.to_string())));
+        view.items.extend(facts.map(|(label, plan)| Item::fact(label, plan.to_string())));
         view
     }
 }

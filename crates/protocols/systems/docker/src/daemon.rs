@@ -45,7 +45,7 @@ impl Host {
     /// Replaces the container's pending task.
     pub(crate) fn schedule(&mut self, service: Service, delay: Nanos, task: Task, ctx: &mut Context<'_>) {
         self.cancel_task(service);
-        self.task_spans.0[service] = (ctx.elapsed(), delay);
+        self.task_spans[service] = (ctx.elapsed(), delay);
         ctx.set_timer(delay, Timer::Task(service, self.containers[service].task, task));
     }
 
@@ -168,7 +168,7 @@ impl Host {
 
     pub(crate) fn launch_daemon(&mut self, ctx: &mut Context<'_>) {
         self.daemon = Daemon::Down;
-        self.daemon_launched_at.0 = ctx.elapsed();
+        *self.daemon_launched_at = ctx.elapsed();
         ctx.set_timer(DAEMON_STARTUP, Timer::DaemonStarted);
     }
 

@@ -116,7 +116,7 @@ impl Host {
             booted_at: 0,
             journal: Arc::default(),
             task_spans: DisplayOnly::default(),
-            daemon_launched_at: DisplayOnly(0),
+            daemon_launched_at: DisplayOnly::new(0),
             written: None,
             pending_syncs: 0,
         }

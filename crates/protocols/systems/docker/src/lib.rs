@@ -27,7 +27,7 @@ use netsplit_parts::host::hosted_cluster;
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Hues, OPERATIONS, Setup, Start, System, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, Hues, OPERATIONS, Setup, Start, System, Uses};
 use netsplit_sim::declare::{NodeRole, Value};
 use netsplit_sim::{NodeId, Simulation};
 
@@ -51,7 +51,7 @@ static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 static DOCKER: Algorithm = Algorithm {
     id: "docker",
     pattern: OPERATIONS,
-    nodes: (1, 1, 1),
+    nodes: ServerCount { min: 1, max: 1, default: 1 },
     params: Config::TABLE,
     aliases: params::ALIASES,
     roles: &[NodeRole { id: "host", prefix: "host", tier: 1, client: false }, CLIENT],
@@ -61,7 +61,7 @@ static DOCKER: Algorithm = Algorithm {
     uses: |_| Uses { keys: false, ..Uses::DATA },
     start: Start { rate: 20.0, params: &[("restart", Value::Choice("unless_stopped"))] },
     series: view::Metrics::SERIES,
-    lanes: &[(view::FAILURE_LANE, "")],
+    lanes: &[view::FAILURE_LANE],
     actions: commands::ACTIONS,
     promises: invariants::promises,
     invariants: invariants::INVARIANTS,

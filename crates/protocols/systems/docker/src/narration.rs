@@ -91,7 +91,7 @@ fn daemon_wait(host: &Host, context: &NarrationContext<'_>) -> Option<Reason> {
         Daemon::Down if is_serving => Reason::tolerated(Text::new("why-docker-live")).setting("live_restore"),
         Daemon::Down => Reason::blocking(Text::new("why-docker-daemon")),
     };
-    Some(wait.timer(HOST.0, context.since(HOST.0, host.daemon_launched_at.0), DAEMON_STARTUP))
+    Some(wait.timer(HOST.0, context.since(HOST.0, *host.daemon_launched_at), DAEMON_STARTUP))
 }
 
 /// Explains why a container does not serve, unless the site does not need it.
@@ -99,7 +99,7 @@ fn container_wait(host: &Host, service: Service, context: &NarrationContext<'_>)
     let (container, config) = (&host.containers[service], &host.config);
     let wait = |id| Reason::blocking(service.text(id));
     let until_task = |wait: Reason| {
-        let (scheduled_at, delay) = host.task_spans.0[service];
+        let (scheduled_at, delay) = host.task_spans[service];
         wait.timer(HOST.0, context.since(HOST.0, scheduled_at), delay)
     };
     let starting = |id, limit| wait(id).timer(HOST.0, context.since(HOST.0, container.started_at), limit);

@@ -6,7 +6,7 @@ use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, localized};
+use netsplit_sim::view::{LaneBand, TableRow, Body, ClusterView, Detail, Item, NodeView, localized};
 
 use crate::container::{Container, Health, Process, Service, State, Status};
 use crate::daemon::Daemon;
@@ -70,14 +70,14 @@ pub(crate) fn host(host: &Host, status: &NodeStatus, detail: Detail) -> NodeView
         return view;
     }
     view.caption = localized("phrase-docker-running", &[("count", &host.running_count())]);
-    view.items.push(Item::Fact("docker-restarts", host.restart_count().to_string()));
+    view.items.push(Item::fact("docker-restarts", host.restart_count().to_string()));
     if detail == Detail::Full {
         let rows = host
             .config
             .services()
             .iter()
-            .map(|service| (service.name().to_owned(), ps_status(&host.containers[*service]), 0));
-        view.items.push(Item::Table(if status.up { "docker-ps" } else { "docker-saved" }, rows.collect()));
+            .map(|service| TableRow { name: service.name().to_owned(), value: ps_status(&host.containers[*service]), hue: 0 });
+        view.items.push(Item::Table { label: if status.up { "docker-ps" } else { "docker-saved" }, rows: rows.collect() });
     }
     view
 }
@@ -93,7 +93,7 @@ impl Overview for Host {
         };
         // A crashed host is already on the timeline as a fault.
         let failures = if is_up[node] { host.failures() } else { Vec::new() };
-        let bands = failures.into_iter().map(|label| (FAILURE_LANE, label, FAILURE_HUE)).collect();
+        let bands = failures.into_iter().map(|label| LaneBand { lane: FAILURE_LANE, label, hue: FAILURE_HUE }).collect();
         ClusterView { bands, values: metrics.values(), remedy: host.remedy(), ..ClusterView::default() }
     }
 

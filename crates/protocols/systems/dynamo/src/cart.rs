@@ -4,7 +4,7 @@
 //! context. The merge is a union, so an added item is never lost, but a deleted one may come back.
 
 use netsplit_sim::draw::{self, Purpose};
-use netsplit_sim::history::{Cause, Function};
+use netsplit_sim::history::{Conditional, Cause, Function};
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::Nanos;
 
@@ -182,7 +182,7 @@ impl Server {
                 return;
             }
         }
-        self.recent.0.record_rewrite(operation, &versions, &cart);
+        self.recent.record_rewrite(operation, &versions, &cart);
         // Write the merged cart back, even for a read-only operation.
         if let Some(pending) = self.cart_operations.get_mut(&tag) {
             pending.was_in_cart = was_in_cart;
@@ -206,7 +206,7 @@ impl Server {
         }
         let is_removal = pending.request.operation.function == Function::Remove;
         let answer = match outcome {
-            PutOutcome::Done => Answer::Ok(is_removal.then_some(u64::from(pending.was_in_cart))),
+            PutOutcome::Done => Answer::Ok(Conditional::applied_if(pending.was_in_cart).encode().filter(|_| is_removal)),
             PutOutcome::Refused => Answer::Refused(Cause::Unavailable),
             PutOutcome::Unknown => Answer::Unknown(Cause::Timeout),
         };
@@ -220,7 +220,7 @@ impl Server {
     }
 
     fn reply(&mut self, request: &Request, answer: Answer, ctx: &mut Ctx<'_, Self>) {
-        self.recent.0.record_answer(request.operation, answer, ctx.clock());
+        self.recent.record_answer(request.operation, answer, ctx.clock());
         request.reply(answer, ctx);
     }
 }

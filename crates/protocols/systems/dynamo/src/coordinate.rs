@@ -6,7 +6,8 @@
 
 use std::sync::Arc;
 
-use netsplit_parts::followed_key::{RequestKind, RequestStatus};
+use netsplit_parts::deadlines::ExpiredAttempt;
+use netsplit_parts::followed_key::{RequestId, RequestKind, RequestStatus};
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::Nanos;
 
@@ -90,7 +91,7 @@ impl Server {
         ctx: &mut Ctx<'_, Self>,
     ) -> u64 {
         let id = self.next_operation_id(ctx);
-        self.track_request((key, id), requester.0, &state, ctx);
+        self.track_request(RequestId { key, id }, requester.0, &state, ctx);
         self.in_flight.insert(id, PendingRequest { requester, key, timeouts: 0, state });
         id
     }
@@ -220,10 +221,10 @@ impl Server {
         waiting.remove(index);
         responses.push((from, versions));
         let (requester, key, is_complete) = (*requester, *key, waiting.is_empty());
-        self.requests.0.respond((key, id), from, true);
+        self.requests.respond(RequestId { key, id }, from, true);
         if !*answered && responses.len() >= *quorum {
             *answered = true;
-            self.requests.0.finish((key, id), RequestStatus::Succeeded);
+            self.requests.finish(RequestId { key, id }, RequestStatus::Succeeded);
             let responses = responses.clone();
             let versions = self.reconciled(&responses);
             let partition = self.partition(key);
@@ -394,7 +395,7 @@ impl Server {
         let (key, versions) = (*key, Arc::clone(versions));
         for (index, holder) in to.iter().enumerate() {
             let durable = is_first_round && index == 0 && self.config.storage == Storage::OneDurable;
-            self.requests.0.contact((key, id), holder.node);
+            self.requests.contact(RequestId { key, id }, holder.node);
             let (versions, hint) = (Arc::clone(&versions), holder.home);
             self.send(holder.node, Dynamo::WriteReplica { id, key, versions, hint, durable }, ctx);
         }
@@ -420,10 +421,10 @@ impl Server {
             return;
         };
         let (requester, is_complete) = (*requester, waiting.is_empty());
-        acked.iter().for_each(|holder| self.requests.0.respond((*key, id), holder.node, true));
+        acked.iter().for_each(|holder| self.requests.respond(RequestId { key: *key, id }, holder.node, true));
         if !*answered && acked.len() >= *quorum {
             *answered = true;
-            self.requests.0.finish((*key, id), RequestStatus::Succeeded);
+            self.requests.finish(RequestId { key: *key, id }, RequestStatus::Succeeded);
             let is_strict = acked.iter().all(|holder| holder.home.is_none()) && self.store.history.is_empty();
             self.effects.acked_put = Some(AckedPut { key: *key, version: version.clone(), is_strict });
             self.send(requester.0, Dynamo::PutResponse(requester.1, PutOutcome::Done), ctx);
@@ -449,7 +450,7 @@ impl Server {
             let requests = &self.in_flight;
             let is_current =
                 |id, timeouts| requests.get(&id).is_some_and(|pending| pending.timeouts == timeouts);
-            let Some((id, _)) = self.deadlines.pop_due(now, is_current) else { break };
+            let Some(ExpiredAttempt { number: id, .. }) = self.deadlines.pop_due(now, is_current) else { break };
             let Some(pending) = self.in_flight.get_mut(&id) else { continue };
             pending.timeouts += 1;
             let silent: Vec<NodeId> = match &pending.state {
@@ -509,7 +510,7 @@ impl Server {
                 waiting.extend(&others);
                 let (is_complete, answered) = (waiting.is_empty(), *answered);
                 for node in others {
-                    self.requests.0.contact((key, id), node);
+                    self.requests.contact(RequestId { key, id }, node);
                     self.send(node, Dynamo::ReadReplica(id, key), ctx);
                 }
                 if !is_complete {
@@ -517,7 +518,7 @@ impl Server {
                 }
                 self.end_get(id, ctx);
                 if !answered {
-                    self.requests.0.finish((key, id), RequestStatus::Failed);
+                    self.requests.finish(RequestId { key, id }, RequestStatus::Failed);
                     self.refuse(requester, &ObjectRequest::Get, ctx);
                 }
             }
@@ -540,7 +541,7 @@ impl Server {
                 }
                 self.close(id);
                 if !answered {
-                    self.requests.0.finish((key, id), RequestStatus::Failed);
+                    self.requests.finish(RequestId { key, id }, RequestStatus::Failed);
                     self.send(requester.0, Dynamo::PutResponse(requester.1, PutOutcome::Unknown), ctx);
                 }
             }

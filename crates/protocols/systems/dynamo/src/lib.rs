@@ -60,7 +60,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Hosted, library_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{
+use netsplit_parts::record::{ServerCount, 
     Algorithm, Cap, EVENTUAL_CONSISTENCY, Hues, Invariant, Needs, REPLICATION, SHARDING, Setup, Start,
     System, Uses,
 };
@@ -90,7 +90,7 @@ static DYNAMO: Algorithm = Algorithm {
     semantics: 2,
     pattern: EVENTUAL_CONSISTENCY,
     other_patterns: &[REPLICATION, SHARDING],
-    nodes: (1, 30, 6),
+    nodes: ServerCount { min: 1, max: 30, default: 6 },
     spares: 2,
     params: Config::TABLE,
     operations: &[Object::CARTS],
@@ -99,7 +99,7 @@ static DYNAMO: Algorithm = Algorithm {
     hues: Hues::Shards,
     uses: |_| Uses { clock: true, ..Uses::DATA },
     series: view::Measured::SERIES,
-    lanes: &[("agreement", "")],
+    lanes: &["agreement"],
     actions: &[
         ActionKind::on_system("add_node"),
         ActionKind::on_server("decommission"),

@@ -91,7 +91,7 @@ messages! {
         /// The response to a probe.
         Alive: Gossip HollowCircle,
         /// A digest of the sender's membership history.
-        Gossip(u64): Gossip HollowSquare,
+        Gossip(u64): Gossip HollowSquare (heartbeat),
         /// The sender's membership history. The flag asks for the receiver's in return.
         MembershipHistory(Arc<[MembershipChange]>, bool): Gossip TickSquare "Membership",
         /// Hashes from one level of the Merkle trees. Level 0 holds the roots.

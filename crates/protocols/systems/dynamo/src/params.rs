@@ -17,7 +17,7 @@ parameters! {
         read: u32 = count(2, 1, 7).in_group("quorum"),
         /// W: the write quorum.
         write: u32 = count(2, 1, 7).in_group("quorum"),
-        /// The timeout after which a silent node is marked as failed (ns).
+        /// The timeout after which a silent node is marked as failed.
         patience: Nanos = duration(200 * MILLISECOND, MILLISECOND, 60 * SECOND).in_group("quorum"),
         versioning: Versioning = Versioning::OPTION.in_group("versions"),
         /// The maximum number of pairs in a vector clock.
@@ -34,7 +34,7 @@ parameters! {
         hinted_handoff: bool = switch(true).in_group("repair"),
         read_repair: bool = switch(true).in_group("repair"),
         anti_entropy: bool = switch(true).in_group("repair"),
-        /// The interval between a node's anti-entropy rounds (ns).
+        /// The interval between a node's anti-entropy rounds.
         interval: Nanos = duration(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).in_group("repair"),
         storage: Storage = Storage::OPTION.in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),

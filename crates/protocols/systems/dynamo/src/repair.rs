@@ -30,7 +30,7 @@ impl Server {
     fn partition_range(&self, partition: u32) -> RingRange {
         let count = self.ring.owners.len() as u128;
         let start = |partition: u32| (u128::from(partition) << 64).div_ceil(count) as u64;
-        (start(partition).wrapping_sub(1), start(partition + 1).wrapping_sub(1))
+        RingRange { start: start(partition).wrapping_sub(1), end: start(partition + 1).wrapping_sub(1) }
     }
 
     /// Computes the Merkle leaves of these partitions.
@@ -149,10 +149,10 @@ impl Server {
         let row = |depth: u8, label: String| TreeRow { depth, label, value: "differs".to_owned(), hue: 1 };
         let mut rows = vec![row(0, format!("partition {}", partition + 1))];
         for depth in 1..=DEPTH {
-            let middle = range.0.wrapping_add((merkle::size(&range) / 2) as u64);
-            let half = (range.0, middle);
-            range = if merkle::contains(&half, position) { half } else { (middle, range.1) };
-            rows.push(row(depth, format!("{:04x}…{:04x}", range.0 >> 48, range.1 >> 48)));
+            let middle = range.start.wrapping_add((merkle::size(&range) / 2) as u64);
+            let half = RingRange { start: range.start, end: middle };
+            range = if merkle::contains(&half, position) { half } else { RingRange { start: middle, end: range.end } };
+            rows.push(row(depth, format!("{:04x}…{:04x}", range.start >> 48, range.end >> 48)));
         }
         let in_leaf =
             differing.iter().filter(|key| merkle::contains(&range, super::ring::ring_position(**key)));

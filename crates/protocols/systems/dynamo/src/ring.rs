@@ -17,7 +17,7 @@ const TOKEN: Purpose = Purpose::named("dynamo.token");
 /// A membership change. Changes are ordered by the time at which the operator issued them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MembershipChange {
-    /// The time of issue, by the node's clock (ns).
+    /// The time of issue, by the node's clock.
     pub(crate) time: Nanos,
     /// The node that joins or leaves.
     pub(crate) node: u32,

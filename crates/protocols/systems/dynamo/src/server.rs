@@ -29,7 +29,7 @@ use netsplit_parts::durable::Durable;
 use netsplit_parts::followed_key::RequestLog;
 use netsplit_parts::host::Envelope;
 
-/// The delivery timeout for background messages (ns).
+/// The delivery timeout for background messages.
 const BACKGROUND_TIMEOUT: Nanos = 5 * SECOND;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -219,7 +219,7 @@ impl Server {
         let Some(home) = hint.filter(|home| *home != self.me.0) else {
             let old = self.store.versions(key);
             let new = merged(&old, versions, versioning);
-            self.recent.0.record_merge(key, [&old, versions], &new);
+            self.recent.record_merge(key, [&old, versions], &new);
             if new == old {
                 return false;
             }
@@ -396,7 +396,7 @@ impl Node for Server {
     }
 
     fn keep_display_state(&mut self, crashed: Self) {
-        self.requests.0 = crashed.requests.0.after_crash();
+        *self.requests = crashed.requests.into_inner().after_crash();
     }
 
     fn recall(&mut self, disk: &Store) -> bool {

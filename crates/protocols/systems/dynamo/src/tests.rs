@@ -7,7 +7,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::{Function, Outcome};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::network::{DirectedLink, Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
@@ -130,7 +130,7 @@ fn requests_take_as_long_as_their_quorum() {
                     for to in 0..=client {
                         let latency = Distribution::Constant(link_delay(from, to));
                         setup.network.profiles.push(Profile::new(latency, Transport::Stream));
-                        setup.network.by_link.insert((from, to), setup.network.profiles.len() as u16 - 1);
+                        setup.network.by_link.insert(DirectedLink { from, to }, setup.network.profiles.len() as u16 - 1);
                     }
                 }
                 let mut sim = engine::monitored(cluster(&setup));

@@ -22,14 +22,14 @@ pub struct WriterId {
     pub birth: u32,
 }
 
-/// A (node, counter) pair, and when that node last updated the object, by its own clock (ns).
+/// A (node, counter) pair, and when that node last updated the object, by its own clock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ClockEntry {
     /// The node.
     pub writer: WriterId,
     /// Its counter for this object.
     pub counter: u32,
-    /// The time of the update (ns).
+    /// The time of the update.
     pub time: Nanos,
 }
 

@@ -3,7 +3,7 @@
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
-use netsplit_sim::view::{
+use netsplit_sim::view::{LaneBand, HashStep, PeerState, TableRow, 
     Body, Cell, ClusterView, Detail, Item, KeyLocation, NodeView, Partitioning, ServerShare, StoredData,
     Text, localized,
 };
@@ -11,6 +11,7 @@ use netsplit_sim::view::{
 use super::ring::{Ring, ring_position};
 use super::server::Server;
 use super::version::{Versions, digest_of, format_clock, union, visible_items};
+use netsplit_parts::shard_map::SlotOwner;
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
@@ -98,15 +99,15 @@ pub(super) fn node_view(server: &Server, status: &NodeStatus, detail: Detail) ->
             hue: hue(&object.versions),
             solid: object.versions.len() == 1,
         };
-        view.items.push(Item::Cells("dynamo-carts", objects.iter().map(cell).collect()));
+        view.items.push(Item::Cells { label: "dynamo-carts", cells: objects.iter().map(cell).collect() });
     } else {
-        view.items.push(Item::Fact("dynamo-carts", objects.len().to_string()));
+        view.items.push(Item::fact("dynamo-carts", objects.len().to_string()));
     }
     if !server.store.hints.is_empty() {
         let hint = |((home, key), versions): (&(u32, u64), &Versions)| {
-            (format!("n{}", home + 1), names::format_key(*key), hue(versions))
+            TableRow { name: format!("n{}", home + 1), value: names::format_key(*key), hue: hue(versions) }
         };
-        view.items.push(Item::Table("dynamo-hints", server.store.hints.iter().take(8).map(hint).collect()));
+        view.items.push(Item::Table { label: "dynamo-hints", rows: server.store.hints.iter().take(8).map(hint).collect() });
     }
     if detail < Detail::Full {
         return view;
@@ -116,12 +117,12 @@ pub(super) fn node_view(server: &Server, status: &NodeStatus, detail: Detail) ->
         let peer = |node: &u32| {
             let (state, hue) =
                 if server.is_healthy(*node) { ("phrase-up", 0) } else { ("phrase-does-not-answer", 1) };
-            (*node, localized(state, &[]), hue)
+            PeerState { node: *node, state: localized(state, &[]), hue }
         };
-        view.items.push(Item::Matrix("dynamo-peers", peers.map(peer).collect()));
-        view.items.push(Item::Fact("dynamo-tokens", server.ring.tokens(server.me.0).to_string()));
+        view.items.push(Item::Matrix { label: "dynamo-peers", peers: peers.map(peer).collect() });
+        view.items.push(Item::fact("dynamo-tokens", server.ring.tokens(server.me.0).to_string()));
         if !server.anti_entropy.branch.is_empty() {
-            view.items.push(Item::Tree("dynamo-tree", server.anti_entropy.branch.clone()));
+            view.items.push(Item::Tree { label: "dynamo-tree", rows: server.anti_entropy.branch.clone() });
         }
     }
     let rows = objects.iter().flat_map(|(key, object)| {
@@ -140,12 +141,12 @@ pub(super) fn node_view(server: &Server, status: &NodeStatus, detail: Detail) ->
                     ],
                 )
             };
-            (names::format_key(*key), text, hue(&object.versions))
+            TableRow { name: names::format_key(*key), value: text, hue: hue(&object.versions) }
         })
     });
     let rows: Vec<_> = rows.collect();
     if !rows.is_empty() {
-        view.items.push(Item::Table("values", rows));
+        view.items.push(Item::Table { label: "values", rows });
     }
     view
 }
@@ -210,9 +211,9 @@ impl Overview for Server {
             requests: node.coordinated_requests,
         };
         let members = storage_nodes().filter(|(index, _)| ring.members.contains(&(*index as u32)));
-        let owners: Vec<_> = ring.owners.iter().map(|owner| Some((*owner, None))).collect();
+        let owners: Vec<_> = ring.owners.iter().map(|owner| Some(SlotOwner { owner: *owner, moving_from: None })).collect();
         ClusterView {
-            bands: vec![("agreement", localized(label, &[]), hue)],
+            bands: vec![LaneBand { lane: "agreement", label: localized(label, &[]), hue }],
             values: measured.values(),
             ring: shard_map::arcs(&owners),
             partitioning: Partitioning { shares: members.map(share).collect(), ..Partitioning::default() },
@@ -256,8 +257,8 @@ impl Overview for Server {
         let mut homes = ring.homes(partition).iter().copied();
         Some(KeyLocation {
             hash: vec![
-                ("dynamo-md5", format!("{position:016x}…")),
-                ("dynamo-partition", format!("{} of {}", partition + 1, ring.owners.len())),
+                HashStep { label: "dynamo-md5", value: format!("{position:016x}…") },
+                HashStep { label: "dynamo-partition", value: format!("{} of {}", partition + 1, ring.owners.len()) },
             ],
             ring_position: Some((position >> 32) as u32),
             owner: homes.next(),

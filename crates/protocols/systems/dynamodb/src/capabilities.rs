@@ -36,5 +36,5 @@ const IGNORED_PARAMS: &[Rule] = &[
     ("reads read_units", NO_READS),
     ("write_units", NO_WRITES),
     // Reading from the index creates it, whatever this switch says.
-    ("index", Is("reads", "index")),
+    ("index", Is { setting: "reads", values: "index" }),
 ];

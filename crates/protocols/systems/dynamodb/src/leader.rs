@@ -79,7 +79,7 @@ impl Replica {
         if self.leader_state.as_ref().is_some_and(|leader_state| !is_leader || leader_state.ballot != ballot)
         {
             let Some(leader_state) = self.leader_state.take() else { return };
-            self.recent.0.stepped_down(event.now);
+            self.recent.stepped_down(event.now);
             for (_, request) in leader_state.pending_writes.iter() {
                 // The next leader may still find the write in a log and commit it.
                 event.reply(request, Answer::Unknown(Cause::Unavailable));
@@ -166,7 +166,7 @@ impl Replica {
         let (layout, partition) = (event.layout, self.partition);
         let Some(leader_state) = &mut self.leader_state else { return };
         let can_serve = can_serve && (leader_state.serves || self.slot >= leader_state.first_slot);
-        self.recent.0.record_leadership(leader_state.ballot, can_serve, now, lease_end);
+        self.recent.record_leadership(leader_state.ballot, can_serve, now, lease_end);
         if can_serve == leader_state.serves {
             return;
         }
@@ -239,7 +239,7 @@ impl Replica {
             return event.send(request.client, Rpc::Elsewhere(operation.number, leader));
         }
         if is_write {
-            self.recent.0.count_write(operation.key);
+            self.recent.count_write(operation.key);
         }
         let bucket = if is_write { WRITE_BUCKET } else { STRONG_READ_BUCKET };
         // Costs and rates are in half units.
@@ -292,7 +292,7 @@ impl Replica {
         } else {
             *event.throttled += 1;
             event.ctx.count_for_scene(crate::scene::THROTTLED_REQUESTS);
-            self.recent.0.throttled.add(u64::from(is_write), event.now);
+            self.recent.throttled.add(u64::from(is_write), event.now);
             let (layout, partition) = (event.layout, self.partition);
             event.ctx.note(|| {
                 let id = if is_write { "dynamodb-throttles-write" } else { "dynamodb-throttles-read" };

@@ -128,7 +128,7 @@ pub static DYNAMODB: Algorithm = Algorithm {
         params: &[("partitions", Value::Int(2)), ("/system/params/reads", Value::Choice("strong"))],
     },
     series: view::Measured::SERIES,
-    lanes: &[("leaders", "")],
+    lanes: &["leaders"],
     promises: params::promises,
     invariants: &[
         Invariant::equivalent_to("strong_reads", "strong_reads_fresh").needs(Needs::Read),

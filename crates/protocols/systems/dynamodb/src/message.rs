@@ -27,7 +27,7 @@ pub struct Entry {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct LeaseGrant {
     pub(crate) ballot: Ballot,
-    /// When the leader sent the heartbeat, by its own clock (ns). The lease runs from then.
+    /// When the leader sent the heartbeat, by its own clock. The lease runs from then.
     pub(crate) heartbeat_sent_at: Nanos,
     /// The number of slots that the replica knows to be decided.
     pub(crate) decided: u64,
@@ -76,7 +76,7 @@ messages! {
         /// A message of the service itself.
         Rpc(Rpc): [Rpc],
         /// A Paxos message for a partition's log. The time is the leader's clock in a heartbeat, and the
-        /// remaining time of the old lease in a promise (ns).
+        /// remaining time of the old lease in a promise.
         Paxos(u32, Nanos, Paxos): [Paxos],
     } by hand
 }

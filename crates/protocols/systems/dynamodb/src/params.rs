@@ -82,7 +82,7 @@ impl Config {
         }
     }
 
-    /// How long a leader relies on its lease, by its own clock (ns). It subtracts a margin for clock drift.
+    /// How long a leader relies on its lease, by its own clock. It subtracts a margin for clock drift.
     pub(crate) fn usable_lease(&self) -> Nanos {
         self.lease - self.lease * (2 * self.drift) / 1_000_000
     }

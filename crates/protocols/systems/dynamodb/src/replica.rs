@@ -88,7 +88,7 @@ impl Replica {
         let region = layout.region_of(me);
         let home_nodes = layout.home(region, partition);
         let paxos_config = paxos::Config {
-            election: (0, 0),
+            election: None,
             heartbeat: layout.config.heartbeat,
             window: u64::MAX >> 1,
             planted_bug: paxos::PlantedBug::Nothing,
@@ -285,7 +285,7 @@ impl Replica {
             *supporters |= set_of([from]);
             return self.start_election_if_supported(event);
         }
-        self.recent.0.leader_confirmed = Some((from, event.now));
+        self.recent.leader_confirmed = Some((from, event.now));
         (self.pre_vote, self.no_election_until) = (None, event.now + event.layout.config.silence);
         let (layout, partition) = (event.layout, self.partition);
         event.ctx.note(|| {
@@ -325,7 +325,7 @@ impl Replica {
                 }
                 (self.last_leader_contact, self.pre_vote) = (now, None);
                 self.granted_lease = GrantedLease { leader: from, end: now + event.layout.config.lease };
-                self.recent.0.record_lease_grant(from, now, self.granted_lease.end);
+                self.recent.record_lease_grant(from, now, self.granted_lease.end);
                 renewed_ballot = Some(*ballot);
             }
             Paxos::Accept { ballot, .. } if *ballot >= promised => {
@@ -359,7 +359,7 @@ impl Replica {
         }
     }
 
-    /// The remaining and the total time of a copy in progress (ns).
+    /// The remaining and the total time of a copy in progress.
     pub(crate) fn copy_progress(&self, layout: &Layout, now: Nanos) -> Option<(Nanos, Nanos)> {
         let copy_duration = if self.log_only { layout.config.log_copy } else { layout.config.full_copy };
         let since = self.copy_started_at.filter(|_| self.status == MemberStatus::Copying)?;

@@ -21,11 +21,11 @@ use netsplit_parts::host::Envelope;
 use netsplit_parts::paxos::nodes_in;
 
 const COPY: Purpose = Purpose::named("dynamodb.copy");
-/// The delay before retrying an unanswered read, or a request that could not be routed (ns).
+/// The delay before retrying an unanswered read, or a request that could not be routed.
 pub(crate) const RETRY_DELAY: Nanos = 250 * MILLISECOND;
 /// The number of redirects after which a request fails.
 const MAX_REDIRECTS: u32 = 4;
-/// How long a token grant lasts (ns): "in the order of few seconds".
+/// How long a token grant lasts: "in the order of few seconds".
 pub(crate) const GRANT_PERIOD: Nanos = 2 * SECOND;
 
 #[derive(Clone, Debug)]

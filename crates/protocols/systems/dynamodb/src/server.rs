@@ -36,7 +36,7 @@ roles! {
     }
 }
 
-/// How often a node checks its timeouts (ns).
+/// How often a node checks its timeouts.
 const TICK: Nanos = 50 * MILLISECOND;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -103,7 +103,7 @@ pub(crate) enum SentReply {
 
 /// The context in which a replica handles one event.
 pub(crate) struct EventContext<'a, 'b> {
-    /// The node's elapsed time (ns).
+    /// The node's elapsed time.
     pub now: Nanos,
     pub layout: &'a Layout,
     pub sent_replies: &'a mut Vec<SentReply>,

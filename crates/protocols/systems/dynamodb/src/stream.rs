@@ -16,7 +16,7 @@ use super::table::{self, Change, Record};
 
 /// The maximum number of changes in a message.
 const MAX_BATCH: usize = 64;
-/// How long to wait for a reply before trying the receiver's next node (ns).
+/// How long to wait for a reply before trying the receiver's next node.
 const RETRY_TIMEOUT: Nanos = 500 * MILLISECOND;
 
 /// The sender's state for one receiver of the change stream.

@@ -17,7 +17,7 @@ fn stamp(time: Nanos, region: u32) -> Stamp {
     time << 2 | u64::from(region & 3)
 }
 
-/// A stamp's time (ns).
+/// A stamp's time.
 pub(crate) fn time(stamp: Stamp) -> Nanos {
     stamp >> 2
 }

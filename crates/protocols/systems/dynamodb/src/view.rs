@@ -2,7 +2,7 @@
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::time::{MILLISECOND, Nanos};
-use netsplit_sim::view::{
+use netsplit_sim::view::{LaneBand, PeerState, HashStep, TableRow, 
     Body, Cell, ClusterView, Detail, Item, KeyLocation, KeyRange, Mark, NodeView, Partitioning, ServerShare,
     Text, localized,
 };
@@ -105,7 +105,7 @@ pub(super) fn server(server: &Server, node_status: &NodeStatus, detail: Detail) 
         add_timers(server, first, now, &mut view);
     }
     if let Some(visible_replica) = visible_replica {
-        view.items.push(Item::Cells("dynamodb-log", cells(visible_replica)));
+        view.items.push(Item::Cells { label: "dynamodb-log", cells: cells(visible_replica) });
     }
     if detail == Detail::Full {
         add_details(server, node_status, &mut view);
@@ -119,19 +119,15 @@ fn add_timers(server: &Server, first: Option<&Replica>, now: Nanos, view: &mut N
     if let Some(first) = first {
         let end = first.lease_end(layout).min(now + layout.config.lease);
         if first.old_lease_end > now {
-            view.items.push(Item::Timer("dynamodb-wait", first.old_lease_end - now, layout.config.lease));
+            view.items.push(Item::Timer { label: "dynamodb-wait", remaining: first.old_lease_end - now, total: layout.config.lease });
         } else {
-            view.items.push(Item::Timer("dynamodb-lease", end.saturating_sub(now), layout.config.lease));
+            view.items.push(Item::Timer { label: "dynamodb-lease", remaining: end.saturating_sub(now), total: layout.config.lease });
         }
         if end > now {
-            view.items.push(Item::Interval(
-                "dynamodb-leads",
-                end.saturating_sub(layout.config.usable_lease()),
-                end,
-            ));
+            view.items.push(Item::Interval { label: "dynamodb-leads", start: end.saturating_sub(layout.config.usable_lease()), end });
         }
         let used = first.meter.last(now) / 2;
-        view.items.push(Item::Fact(
+        view.items.push(Item::fact(
             "dynamodb-used",
             localized("phrase-part-of-total", &[("part", &used), ("total", &PARTITION_LIMITS[1])]),
         ));
@@ -139,7 +135,7 @@ fn add_timers(server: &Server, first: Option<&Replica>, now: Nanos, view: &mut N
     if let Some((remaining, copy_duration)) =
         server.replicas.iter().find_map(|replica| replica.copy_progress(layout, now))
     {
-        view.items.push(Item::Timer("dynamodb-copies", remaining, copy_duration));
+        view.items.push(Item::Timer { label: "dynamodb-copies", remaining, total: copy_duration });
     }
 }
 
@@ -174,9 +170,9 @@ fn add_details(server: &Server, node_status: &NodeStatus, view: &mut NodeView) {
             progress_id(replica),
             &[("decided", &decided), ("total", &total), ("used", &used), ("limit", &PARTITION_LIMITS[1])],
         );
-        (layout.name(replica.partition), state, replica.partition + 1)
+        TableRow { name: layout.name(replica.partition), value: state, hue: replica.partition + 1 }
     };
-    view.items.push(Item::Table("dynamodb-partitions", server.replicas.iter().map(row).collect()));
+    view.items.push(Item::Table { label: "dynamodb-partitions", rows: server.replicas.iter().map(row).collect() });
     if !node_status.up {
         return;
     }
@@ -184,17 +180,13 @@ fn add_details(server: &Server, node_status: &NodeStatus, view: &mut NodeView) {
     let rows = peers.flat_map(|(replica, leader_state)| {
         leader_state.peers.iter().map(move |(node, peer)| {
             let behind = replica.core.decided().saturating_sub(peer.grant.decided);
-            (
-                node.0,
-                localized(
+            PeerState { node: node.0, state: localized(
                     "phrase-replica-lag",
                     &[("partition", &layout.name(replica.partition)), ("lag", &behind)],
-                ),
-                replica.partition + 1,
-            )
+                ), hue: replica.partition + 1 }
         })
     });
-    view.items.push(Item::Matrix("dynamodb-peers", rows.collect()));
+    view.items.push(Item::Matrix { label: "dynamodb-peers", peers: rows.collect() });
     let links = server.replicas.iter().filter_map(|replica| Some((replica, replica.leader_state.as_ref()?)));
     let rows = links.flat_map(|(replica, leader_state)| {
         leader_state.links.iter().map(move |link| {
@@ -208,10 +200,10 @@ fn add_details(server: &Server, node_status: &NodeStatus, view: &mut NodeView) {
                 "phrase-stream-progress",
                 &[("sent", &link.last_sent), ("received", &link.confirmed)],
             );
-            (format!("{} to {to}", layout.name(replica.partition)), state, replica.partition + 1)
+            TableRow { name: format!("{} to {to}", layout.name(replica.partition)), value: state, hue: replica.partition + 1 }
         })
     });
-    view.items.push(Item::Table("dynamodb-links", rows.collect()));
+    view.items.push(Item::Table { label: "dynamodb-links", rows: rows.collect() });
     let items = server.replicas.iter().flat_map(|replica| {
         replica.table.items.iter().map(move |(key, item)| {
             let (region, written_ms) = (table::region(item.stamp) + 1, table::time(item.stamp) / MILLISECOND);
@@ -227,16 +219,16 @@ fn add_details(server: &Server, node_status: &NodeStatus, view: &mut NodeView) {
                 value => value.unwrap_or_else(|| localized("phrase-deleted", &[])),
             };
             let index = if Some(replica.partition) == layout.index() { " (index)" } else { "" };
-            (format!("{}{index}", names::format_key(*key)), value, replica.partition + 1)
+            TableRow { name: format!("{}{index}", names::format_key(*key)), value, hue: replica.partition + 1 }
         })
     });
-    view.items.push(Item::Table("values", items.collect()));
+    view.items.push(Item::Table { label: "values", rows: items.collect() });
 }
 
 fn map_rows<'a>(
     map: impl Iterator<Item = (&'a u32, &'a Entry)>,
     layout: &Layout,
-) -> Vec<(String, String, u32)> {
+) -> Vec<TableRow> {
     let name = |node: NodeId| {
         let (role, role_index) = layout.role(node);
         format!("{}{}", super::DYNAMODB.roles[usize::from(role)].prefix, role_index + 1)
@@ -248,7 +240,7 @@ fn map_rows<'a>(
             "phrase-leader-and-copies",
             &[("leader", &name(entry.leader)), ("copies", &copies.join(", "))],
         );
-        (layout.name(*partition), state, partition + 1)
+        TableRow { name: layout.name(*partition), value: state, hue: partition + 1 }
     })
     .collect()
 }
@@ -256,17 +248,17 @@ fn map_rows<'a>(
 pub(super) fn router(router: &Router, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Balancer, "role-router");
     if detail > Detail::Dot {
-        view.items.push(Item::Fact(
+        view.items.push(Item::fact(
             "dynamodb-tokens",
             localized(
                 "phrase-capacity-units",
                 &[("write", &(router.tokens[1] / 2)), ("read", &(router.tokens[0] / 2))],
             ),
         ));
-        view.items.push(Item::Fact("dynamodb-refused", router.throttled.to_string()));
+        view.items.push(Item::fact("dynamodb-refused", router.throttled.to_string()));
     }
     if detail == Detail::Full {
-        view.items.push(Item::Table("dynamodb-map", map_rows(router.map.iter(), &router.layout)));
+        view.items.push(Item::Table { label: "dynamodb-map", rows: map_rows(router.map.iter(), &router.layout) });
     }
     view
 }
@@ -278,8 +270,8 @@ pub(super) fn directory(directory: &Directory, detail: Detail) -> NodeView {
             "phrase-capacity-units",
             &[("write", &(directory.level[1] / 2)), ("read", &(directory.level[0] / 2))],
         );
-        view.items.push(Item::Fact("dynamodb-capacity", remaining));
-        view.items.push(Item::Table("dynamodb-map", map_rows(directory.map.iter(), &directory.layout)));
+        view.items.push(Item::fact("dynamodb-capacity", remaining));
+        view.items.push(Item::Table { label: "dynamodb-map", rows: map_rows(directory.map.iter(), &directory.layout) });
     }
     view
 }
@@ -338,7 +330,7 @@ pub(super) fn overview(nodes: &[(usize, &Member)], up: &[bool]) -> ClusterView {
     for Leader { node: index, server, replica } in &leaders {
         let region = if layout.regions.len() > 1 { format!("{}.", server.region + 1) } else { String::new() };
         let label = format!("{region}{}: n{}", layout.name(replica.partition), index + 1);
-        view.bands.push(("leaders", label, replica.partition + 1));
+        view.bands.push(LaneBand { lane: "leaders", label, hue: replica.partition + 1 });
         measured.busiest = measured.busiest.max(replica.meter.busy() as f64 / 2.0);
         measured.dropped += replica.table.dropped as f64;
         for link in replica.leader_state.iter().flat_map(|state| &state.links) {
@@ -396,8 +388,8 @@ pub(super) fn find(nodes: &[(usize, &Member)], up: &[bool], key: &str) -> Option
     route.extend(owner.map(|owner| Text::new("dynamodb-way-leader").with("owner", NodeId(owner))));
     Some(KeyLocation {
         hash: vec![
-            ("dynamodb-hash", format!("{:016x}", Layout::hash(number))),
-            ("dynamodb-partition", layout.name(partition)),
+            HashStep { label: "dynamodb-hash", value: format!("{:016x}", Layout::hash(number)) },
+            HashStep { label: "dynamodb-partition", value: layout.name(partition) },
         ],
         ring_position: None,
         owner,

@@ -46,7 +46,7 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{
+use netsplit_parts::record::{ServerCount, 
     Algorithm, EVENTUAL_CONSISTENCY, Invariant, Needs, Plot, REPLICATION, Setup, Start, System, Uses,
 };
 use netsplit_parts::{build_on_demand, choices, parameters};
@@ -68,7 +68,7 @@ pub static EPIDEMICS: Algorithm = Algorithm {
     semantics: 3,
     pattern: EVENTUAL_CONSISTENCY,
     other_patterns: &[REPLICATION],
-    nodes: (2, 10_000, 40),
+    nodes: ServerCount { min: 2, max: 10_000, default: 40 },
     params: Config::TABLE,
     operations: &[Object::DELETABLE_REGISTERS],
     messages: &concat_kinds::<{ REQUESTS.len() + Epidemic::KINDS.len() }>(&[REQUESTS, Epidemic::KINDS]),
@@ -103,7 +103,8 @@ pub static EPIDEMICS: Algorithm = Algorithm {
 const RESIDUE_PLOT: Plot = Plot {
     id: "missed",
     x_series: "copies",
-    y_series: ("told", |percent_reached| 1.0 - percent_reached / 100.0),
+    y_series: "told",
+ y_fraction: |percent_reached| 1.0 - percent_reached / 100.0,
     theory: |copies| math::exp(-copies),
 };
 

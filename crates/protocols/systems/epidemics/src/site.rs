@@ -166,7 +166,7 @@ impl Site {
         }
         self.stored_items.push((key, versioned));
         if let Some(replaced) = self.items.get(&key) {
-            self.lost_writes.0.overwrite(key, replaced.versioned.origin.0, versioned.origin.0, ctx);
+            self.lost_writes.overwrite(key, *replaced.versioned.origin, *versioned.origin, ctx);
         }
         if stored.is_none() {
             self.items.items_mut().remove(&key);
@@ -231,7 +231,7 @@ impl Site {
     fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let op = request.operation;
         let (version, activated_at) = (Version { time: ctx.clock(), node: ctx.me().0 }, ctx.clock());
-        let origin = WriteOrigin::new(self.items.get(&op.key).map(|item| item.versioned.origin.0), ctx);
+        let origin = WriteOrigin::new(self.items.get(&op.key).map(|item| *item.versioned.origin), ctx);
         let versioned = match op.function {
             Function::Read => {
                 let value = self.items.get(&op.key).and_then(|item| item.versioned.value);
@@ -253,7 +253,7 @@ impl Site {
         }
         self.ticket += 1;
         self.awaiting_sync.insert(self.ticket, request);
-        self.lost_writes.0.accept(op.key, origin.0, is_stored, self.ticket);
+        self.lost_writes.accept(op.key, *origin, is_stored, self.ticket);
         ctx.sync(self.ticket);
     }
 
@@ -515,11 +515,11 @@ impl Node for Site {
         let is_repair = matches!(message, Envelope::Server(Epidemic::Repair(..)));
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(message) => self.handle_gossip(from, &message, ctx),
         }
         if !self.stored_items.is_empty() {
-            self.trail.0.record(&self.stored_items, from.0, is_repair, ctx.elapsed());
+            self.trail.record(&self.stored_items, from.0, is_repair, ctx.elapsed());
         }
     }
 
@@ -544,7 +544,7 @@ impl Node for Site {
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
-        self.lost_writes.0.acknowledge(ticket, ctx);
+        self.lost_writes.acknowledge(ticket, ctx);
         let later = self.awaiting_sync.split_off(&(ticket + 1));
         for (_, request) in std::mem::replace(&mut self.awaiting_sync, later) {
             request.reply(Answer::Ok(None), ctx);

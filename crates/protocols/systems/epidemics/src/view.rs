@@ -3,7 +3,7 @@
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::time::MILLISECOND;
-use netsplit_sim::view::{Body, ClusterView, Detail, Dot, Item as ViewItem, NodeView, StoredData, localized};
+use netsplit_sim::view::{TableRow, Body, ClusterView, Detail, Dot, Item as ViewItem, NodeView, StoredData, localized};
 
 use super::items::Item;
 use super::message::VersionedValue;
@@ -56,8 +56,8 @@ pub(super) fn site(site: &Site, status: &NodeStatus, detail: Detail) -> NodeView
         Some(_) => localized("phrase-keys", &[("number", &site.items.len())]),
     };
     if status.up {
-        view.items.push(ViewItem::Fact("epidemics-spreads", hot.to_string()));
-        view.items.push(ViewItem::Fact("epidemics-sent", site.sent.to_string()));
+        view.items.push(ViewItem::Fact { label: "epidemics-spreads", value: hot.to_string() });
+        view.items.push(ViewItem::Fact { label: "epidemics-sent", value: site.sent.to_string() });
     }
     if detail == Detail::Full {
         let row = |(key, item): (&u64, &Item)| {
@@ -76,9 +76,9 @@ pub(super) fn site(site: &Site, status: &NodeStatus, detail: Detail) -> NodeView
                     ("misses", &item.hot.map_or(0, |hot| hot.count)),
                 ],
             );
-            (names::format_key(*key), description, if item.hot.is_some() { HAS_DATA_HUE } else { 0 })
+            TableRow { name: names::format_key(*key), value: description, hue: if item.hot.is_some() { HAS_DATA_HUE } else { 0 } }
         };
-        view.items.push(ViewItem::Table("values", site.items.iter().map(row).collect()));
+        view.items.push(ViewItem::Table { label: "values", rows: site.items.iter().map(row).collect() });
     }
     view
 }
@@ -109,7 +109,7 @@ impl Overview for Site {
         }
         let share = |count: u32| 100.0 * f64::from(count) / servers.len() as f64;
         let copies = sent as f64 / servers.len() as f64;
-        let dropped = servers.iter().map(|(_, site)| site.lost_writes.0.dropped).sum::<u64>() as f64;
+        let dropped = servers.iter().map(|(_, site)| site.lost_writes.dropped).sum::<u64>() as f64;
         ClusterView {
             values: Measured { told: share(reached), spreading: share(spreading), copies, dropped }.values(),
             ..ClusterView::default()

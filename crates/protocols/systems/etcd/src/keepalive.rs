@@ -12,7 +12,7 @@ const MIN_TIME: Nanos = 10 * SECOND;
 
 parameters! {
     pub(crate) struct Keepalive {
-        /// The silence after which a client sends a ping (ns), or 0 for never.
+        /// The silence after which a client sends a ping, or 0 for never.
         keepalive: Nanos = duration(0, 0, 3600 * SECOND).in_group("clients"),
         keepalive_timeout: Nanos = duration(20 * SECOND, 100 * MILLISECOND, 3600 * SECOND).in_group("clients"),
     }

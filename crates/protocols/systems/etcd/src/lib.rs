@@ -23,6 +23,7 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::core::KeepaliveTimeout;
 use netsplit_sim::Cluster;
 use netsplit_sim::declare::{ActionKind, NodeRole, Param, Value};
 use netsplit_sim::node::NodeId;
@@ -87,7 +88,7 @@ pub static ETCD: Algorithm = Algorithm {
     operations: &[Object::CAS_REGISTERS, Object { is_background: true, ..Object::LOCKS }],
     messages: &concat_kinds::<{ REQUESTS.len() + Etcd::KINDS.len() }>(&[REQUESTS, Etcd::KINDS]),
     series: view::Measured::SERIES,
-    lanes: &[("leaders", ""), ("holders", "")],
+    lanes: &["leaders", "holders"],
     actions: &[ActionKind::on_system("transfer_leadership"), ActionKind::on_system("compact")],
     // Clients wait for the first election.
     start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(3 * SECOND))] },
@@ -126,7 +127,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     for (role, prefix, count) in [(1, "w", shared.watchers), (2, "p", shared.contenders)] {
         for index in 0..count as usize {
             let mut meta = setup.meta(format!("{prefix}{}", index + 1), role);
-            meta.keepalive_timeouts = Vec::from_iter(max_silence.map(|silence| (0, silence)));
+            meta.keepalive_timeouts = Vec::from_iter(max_silence.map(|silence| KeepaliveTimeout { peer_role: 0, timeout: silence }));
             let session = Session::new(index, role == 2, Arc::clone(&config));
             nodes.push((meta, Member::Session(Box::new(session))));
         }

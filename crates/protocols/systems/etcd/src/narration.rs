@@ -1,6 +1,7 @@
 //! Says what the cluster and its clients are waiting for, and what they decide. The members' own waits are
 //! [shared](netsplit_parts::etcd::narration).
 
+use netsplit_parts::client::OpenOperation;
 use netsplit_parts::etcd::narration::{self as members, is_stuck_in_fsync};
 use netsplit_parts::etcd::{Config, Consistency, LOCK, Server};
 use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, ReasonKind};
@@ -104,7 +105,7 @@ impl Cluster<'_> {
     /// Describes a client that waits for a member that cannot serve it.
     fn stuck_client(&self) -> Option<Reason> {
         self.context.clients::<Member>().into_iter().find_map(|(node, client)| {
-            let (_, member) = client.oldest_open()?;
+            let OpenOperation { server: member, .. } = client.oldest_open()?;
             if !self.reaches_a_member(node) {
                 return None;
             }

@@ -41,11 +41,11 @@ const KEEP_ALIVE_CHECK: Nanos = 500 * MILLISECOND;
 #[derive(Clone, Debug)]
 pub(crate) struct Config {
     pub servers: Vec<NodeId>,
-    /// The lease TTL to request (ns).
+    /// The lease TTL to request.
     pub ttl: Nanos,
-    /// How long to hold the lock (ns), or 0 to hold it until the lease is lost.
+    /// How long to hold the lock, or 0 to hold it until the lease is lost.
     pub hold: Nanos,
-    /// The silence after which the keepalive closes a connection (ns), if there is one.
+    /// The silence after which the keepalive closes a connection, if there is one.
     pub(crate) max_silence: Option<Nanos>,
 }
 
@@ -125,7 +125,7 @@ pub struct Session {
     pub step: Step,
     /// The client's lease, or 0 for none.
     pub(crate) lease: u64,
-    /// The lease's TTL, as granted (ns).
+    /// The lease's TTL, as granted.
     pub(super) ttl: Nanos,
     /// When the client expects its lease to expire (local elapsed time, ns).
     pub deadline: Nanos,
@@ -197,7 +197,7 @@ impl Session {
         };
         self.lock.transition(state, ctx);
         if !self.holds
-            && let Some(tenure) = &mut self.last_tenure.0
+            && let Some(tenure) = &mut *self.last_tenure
         {
             tenure.end.get_or_insert((ctx.elapsed(), self.deadline));
         }
@@ -221,7 +221,7 @@ impl Session {
         self.watch_id += 1;
         self.last_heard = ctx.elapsed();
         let from = if self.is_new_watch && self.revision == 0 { 0 } else { self.revision + 1 };
-        self.send(SessionMessage::Watch(self.watch_id, self.key, from), ctx);
+        self.send(SessionMessage::Watch { watch: self.watch_id, key: self.key, start_revision: from }, ctx);
         match self.step {
             Step::Granting => self.send_request(Kind::Grant, ctx),
             Step::Acquiring => self.send_request(Kind::Acquire, ctx),
@@ -235,7 +235,7 @@ impl Session {
     fn watch_from(&mut self, key: Option<u64>, revision: u64, ctx: &mut EtcdCtx<'_>) {
         (self.key, self.revision, self.is_new_watch) = (key, revision, true);
         self.watch_id += 1;
-        self.send(SessionMessage::Watch(self.watch_id, key, revision + 1), ctx);
+        self.send(SessionMessage::Watch { watch: self.watch_id, key, start_revision: revision + 1 }, ctx);
     }
 
     fn switch_server(&mut self, ctx: &mut EtcdCtx<'_>) {
@@ -251,7 +251,7 @@ impl Session {
         self.pending_request =
             Some(PendingRequest { number: self.last_request_number, kind, sent_at: ctx.elapsed() });
         let argument = if kind == Kind::Grant { self.config.ttl } else { self.lease };
-        self.send(SessionMessage::Request(self.last_request_number, kind, argument), ctx);
+        self.send(SessionMessage::Request { number: self.last_request_number, kind, argument }, ctx);
     }
 
     fn acquire(&mut self, ctx: &mut EtcdCtx<'_>) {
@@ -334,7 +334,7 @@ impl Session {
             return;
         }
         match message {
-            SessionMessage::Response(number, result, revision) => {
+            SessionMessage::Response { number, result, revision } => {
                 if let Some(PendingRequest { kind, .. }) =
                     self.pending_request.filter(|request| request.number == number)
                 {
@@ -342,24 +342,24 @@ impl Session {
                     self.handle_response(kind, result, revision, ctx);
                 }
             }
-            SessionMessage::KeepAliveResponse(lease, ttl) if lease == self.lease && lease > 0 => {
+            SessionMessage::KeepAliveResponse { lease, ttl } if lease == self.lease && lease > 0 => {
                 if ttl > 0 {
                     self.renew_lease(ttl, ctx);
                 } else {
                     self.give_up_lease(ctx);
                 }
             }
-            SessionMessage::WatchEvents(watch_id, after, until, events) if watch_id == self.watch_id => {
+            SessionMessage::WatchEvents { watch: watch_id, after, through: until, events } if watch_id == self.watch_id => {
                 self.last_heard = ctx.elapsed();
                 self.handle_events(after, until, events, ctx);
             }
             // The member has canceled the watch because it cannot serve it.
-            SessionMessage::Compacted(watch_id, 0) if watch_id == self.watch_id => self.switch_server(ctx),
-            SessionMessage::Compacted(watch_id, revision) if watch_id == self.watch_id => {
+            SessionMessage::Compacted { watch: watch_id, compact_revision: 0 } if watch_id == self.watch_id => self.switch_server(ctx),
+            SessionMessage::Compacted { watch: watch_id, compact_revision: revision } if watch_id == self.watch_id => {
                 self.last_heard = ctx.elapsed();
                 self.compacted += 1;
                 let seen = self.revision;
-                self.last_gap.0 = Some(WatchGap { after: seen, until: revision - 1, at: ctx.elapsed() });
+                *self.last_gap = Some(WatchGap { after: seen, until: revision - 1, at: ctx.elapsed() });
                 ctx.notable(|| Text::new("etcd-compacted").with("seen", seen).with("revision", revision));
                 self.watch_from(self.key, revision - 1, ctx);
                 // The compacted history may have included the deletion of the preceding key.
@@ -404,7 +404,7 @@ impl Session {
             (Kind::Acquire, Step::Acquiring) if !result.ok => self.give_up_lease(ctx),
             (Kind::Acquire, Step::Acquiring) if result.found.is_none() => {
                 self.held += 1;
-                self.last_tenure.0 = Some(Tenure { start: ctx.elapsed(), end: None, revision });
+                *self.last_tenure = Some(Tenure { start: ctx.elapsed(), end: None, revision });
                 ctx.notable(|| Text::new("etcd-holds").with("revision", revision));
                 self.start_period(Step::Holding, ctx);
                 if self.key != Some(LOCK) {

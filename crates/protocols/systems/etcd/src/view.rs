@@ -3,7 +3,7 @@
 use netsplit_sim::history::Function;
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView, StoredData};
+use netsplit_sim::view::{LaneBand, TableRow, Body, ClusterView, Detail, Item, Mark, NodeView, StoredData};
 
 use super::Member;
 use super::session::{Session, Step};
@@ -42,7 +42,7 @@ measures! {
 /// Adds a fact to a view. Not inlined, to keep the code small.
 #[inline(never)]
 fn add_fact(view: &mut NodeView, label: &'static str, value: String) {
-    view.items.push(Item::Fact(label, value));
+    view.items.push(Item::fact(label, value));
 }
 
 fn key_name(key: u64) -> String {
@@ -93,7 +93,7 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
     add_fact(&mut view, "etcd-revision", store.revision.to_string());
     if let Some((lease, until)) = expiry.iter().min_by_key(|(_, until)| **until) {
         let ttl = store.leases.get(lease).copied().unwrap_or(0);
-        view.items.push(Item::Timer("etcd-lease-left", time_left(until), ttl));
+        view.items.push(Item::Timer { label: "etcd-lease-left", remaining: time_left(until), total: ttl });
     }
     if detail < Detail::Full {
         return view;
@@ -110,31 +110,31 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
     views::add_follower_table(&server.replica, &mut view);
     let rows = store.leases.iter().map(|(lease, ttl)| {
         let time = expiry.get(lease).map_or_else(|| "-".to_owned(), |until| milliseconds(time_left(until)));
-        (lease.to_string(), format!("{time} / {}", milliseconds(*ttl)), 0)
+        TableRow { name: lease.to_string(), value: format!("{time} / {}", milliseconds(*ttl)), hue: 0 }
     });
-    view.items.push(Item::Table("etcd-leases", rows.collect()));
+    view.items.push(Item::Table { label: "etcd-leases", rows: rows.collect() });
     let rows = store.keys.iter().map(|(key, entry)| {
         let revisions = format!("{}, {}, {}", entry.create_revision, entry.mod_revision, entry.version);
-        (key_name(*key), format!("{} ({revisions})", names::format_value(entry.value)), 0)
+        TableRow { name: key_name(*key), value: format!("{} ({revisions})", names::format_value(entry.value)), hue: 0 }
     });
-    view.items.push(Item::Table("etcd-keys", rows.collect()));
+    view.items.push(Item::Table { label: "etcd-keys", rows: rows.collect() });
     let rows = store.since(store.revision.saturating_sub(HISTORY_ROWS)).map(|event| {
         let change = if event.put {
             format_pair(event.key, event.value)
         } else {
             format!("delete {}", key_name(event.key))
         };
-        (event.revision.to_string(), change, 0)
+        TableRow { name: event.revision.to_string(), value: change, hue: 0 }
     });
-    view.items.push(Item::Table("etcd-history", rows.collect()));
+    view.items.push(Item::Table { label: "etcd-history", rows: rows.collect() });
     add_log_table(server, &mut view);
     view
 }
 
 fn add_log_table(server: &Server, view: &mut NodeView) {
     let rows = views::visible_entries(&server.replica);
-    let rows = rows.map(|(index, entry)| (index.to_string(), describe_entry(entry), entry.term as u32));
-    view.items.push(Item::Table("log", rows.collect()));
+    let rows = rows.map(|(index, entry)| TableRow { name: index.to_string(), value: describe_entry(entry), hue: entry.term as u32 });
+    view.items.push(Item::Table { label: "log", rows: rows.collect() });
 }
 
 pub(super) fn session(session: &Session, status: &NodeStatus, detail: Detail) -> NodeView {
@@ -153,7 +153,7 @@ pub(super) fn session(session: &Session, status: &NodeStatus, detail: Detail) ->
     }
     if session.lease > 0 {
         let left = session.deadline.saturating_sub(status.elapsed);
-        view.items.push(Item::Timer("etcd-lease-left", left, session.ttl));
+        view.items.push(Item::Timer { label: "etcd-lease-left", remaining: left, total: session.ttl });
     }
     if let (Step::Waiting, Some(key)) = (session.step, session.key) {
         add_fact(&mut view, "etcd-waits-for", key_name(key));
@@ -189,7 +189,7 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
         compacted_watches += session.compacted;
         if session.holds {
             holders += 1;
-            view.bands.push(("holders", format!("p{}", at + 1 - first_contender), session.held as u32));
+            view.bands.push(LaneBand { lane: "holders", label: format!("p{}", at + 1 - first_contender), hue: session.held as u32 });
         }
     }
     let latest = servers.iter().filter(|(at, _)| up[*at]).max_by_key(|(_, server)| server.applied);

@@ -117,7 +117,7 @@ impl Watch {
     fn check_reads_and_leases(&mut self, node_id: NodeId, server: &Server) -> Option<Violation> {
         for activity in &server.recent_actions {
             match *activity {
-                MemberAction::ReadArrived(client, number) => {
+                MemberAction::ReadArrived { client, number } => {
                     // A retried read counts from its first attempt.
                     let min_revisions = self.min_revisions.get_or_insert_with(client.0, Window::default);
                     min_revisions.add(number, self.acknowledged);
@@ -125,7 +125,7 @@ impl Watch {
                         min_revisions.pop_first();
                     }
                 }
-                MemberAction::ReadAnswered(client, number, revision) => {
+                MemberAction::ReadAnswered { client, number, revision } => {
                     self.reads += 1;
                     let min_revision =
                         self.min_revisions.get(&client.0).and_then(|min_revisions| min_revisions.get(number));

@@ -133,7 +133,7 @@ impl Invariants {
         self.restored_attempt = manager.attempt;
         let checkpoint = manager.checkpoints.last_completed.as_ref();
         self.restart =
-            (checkpoint.map(|checkpoint| checkpoint.id), manager.last_failure.0.map(|(cause, _)| cause));
+            (checkpoint.map(|checkpoint| checkpoint.id), manager.last_failure.map(|(cause, _)| cause));
         let checkpoint = checkpoint?;
         manager.config.tasks().find_map(|task| check_task(&manager.config, checkpoint, task))
     }

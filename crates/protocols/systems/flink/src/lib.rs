@@ -41,7 +41,7 @@ use netsplit_parts::build_on_demand;
 use netsplit_parts::connector::Topics;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{Algorithm, DATA_PROCESSING, Hues, Setup, Start, System, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, DATA_PROCESSING, Hues, Setup, Start, System, Uses};
 use netsplit_sim::declare::{ActionKind, Layout, NodeRole, Value};
 use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, Simulation};
@@ -73,7 +73,7 @@ static FLINK: Algorithm = Algorithm {
     semantics: 2,
     pattern: DATA_PROCESSING,
     // The parameters `sources`, `counters` and `sinks` set the numbers of tasks.
-    nodes: (1, 1, 1),
+    nodes: ServerCount { min: 1, max: 1, default: 1 },
     params: Config::TABLE,
     aliases: aliases::ALIASES,
     roles: ROLES,
@@ -93,7 +93,7 @@ static FLINK: Algorithm = Algorithm {
         ],
     },
     series: view::Metrics::SERIES,
-    lanes: &[(view::JOB_LANE, "")],
+    lanes: &[view::JOB_LANE],
     actions: &[ActionKind::on_system(job_manager::SUBMIT_JOB)],
     promises: invariants::promises,
     invariants: invariants::INVARIANTS,

@@ -78,8 +78,8 @@ messages! {
     #[derive(Hash)]
     pub(crate) enum Message {
         RegisterTaskManager(Report): Gossip Hexagon,
-        Heartbeat: Gossip HollowSquare,
-        HeartbeatResponse(Report): Gossip TickSquare,
+        Heartbeat: Gossip HollowSquare (heartbeat),
+        HeartbeatResponse(Report): Gossip TickSquare (heartbeat),
         /// Deploys a task to this incarnation of a TaskManager, with its state from a checkpoint.
         SubmitTask { attempt: Attempt, incarnation: u32, restored: Option<(u64, Arc<TaskSnapshot>)> }: Gossip Pill,
         CancelTask(Attempt): Gossip HollowTriangle,
@@ -92,7 +92,7 @@ messages! {
         /// The barrier of an unaligned checkpoint. It needs no credit, so it overtakes the buffers that wait for one.
         CheckpointBarrier { attempt: Attempt, sequence: u64, checkpoint: u64 }: Vote Pill,
         /// Allows the sender `limit` buffers in total.
-        AddCredit { attempt: Attempt, limit: u64 }: Append HollowSquare,
+        AddCredit { attempt: Attempt, limit: u64 }: Append HollowSquare (heartbeat),
         Fetch { attempt: Attempt, partition: u32, offset: u64 }: Data HollowCircle,
         FetchResponse { attempt: Attempt, partition: u32, offset: u64, records: Records }: Data Circle,
         Call(CallId, StoreCall): [StoreCall],

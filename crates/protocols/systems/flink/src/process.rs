@@ -142,7 +142,7 @@ impl Node for Process {
 
     fn keep_display_state(&mut self, crashed: Self) {
         if let (Self::TaskManager(manager), Self::TaskManager(crashed)) = (self, crashed) {
-            manager.previous_late_records.0 = crashed.late_records();
+            *manager.previous_late_records = crashed.late_records();
         }
     }
 

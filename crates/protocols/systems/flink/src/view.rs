@@ -4,7 +4,7 @@ use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::measures;
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, Remedy, Text, localized};
+use netsplit_sim::view::{TableRow, LaneBand, PeerState, Body, ClusterView, Detail, Item, NodeView, Remedy, Text, localized};
 
 use crate::job_manager::{JobManager, JobState, SUBMIT_JOB, SlotState};
 use crate::log::Log;
@@ -78,11 +78,11 @@ pub(crate) fn overview(job: Job<'_>, is_up: &[bool]) -> ClusterView {
         return view;
     }
     if *state == JobState::Failed || *state != JobState::Running && *restarts > 0 {
-        view.bands.push((JOB_LANE, flink_name(*state).to_owned(), RESTART_HUE));
+        view.bands.push(LaneBand { lane: JOB_LANE, label: flink_name(*state).to_owned(), hue: RESTART_HUE });
     } else if let Some(checkpoint) = &checkpoints.last_completed {
         // Bands are sampled, and most checkpoints end between two samples. So each band lasts until the next checkpoint.
         let label = localized("phrase-flink-checkpoint", &[("number", &checkpoint.id)]);
-        view.bands.push((JOB_LANE, label, CHECKPOINT_HUE));
+        view.bands.push(LaneBand { lane: JOB_LANE, label, hue: CHECKPOINT_HUE });
     }
     view.remedy = (*state == JobState::Failed).then(|| Remedy {
         text: Text::new("flink-remedy"),
@@ -123,14 +123,14 @@ pub(crate) fn node(process: &Process, status: &NodeStatus, detail: Detail) -> No
         Process::Store(store) => describe_store(&mut view, &store.ledger),
     }
     if detail != Detail::Full {
-        view.items.retain(|item| matches!(item, Item::Fact(..)));
+        view.items.retain(|item| matches!(item, Item::Fact { .. }));
     }
     view
 }
 
 fn describe_job_manager(view: &mut NodeView, manager: &JobManager, status: &NodeStatus) {
     let completed = manager.checkpoints.last_completed.as_ref().map_or(0, |checkpoint| checkpoint.id);
-    view.items.push(Item::Fact("flink-last-checkpoint", completed.to_string()));
+    view.items.push(Item::fact("flink-last-checkpoint", completed.to_string()));
     if !status.up {
         view.caption = localized("phrase-flink-checkpoint", &[("number", &completed)]);
         return;
@@ -138,7 +138,7 @@ fn describe_job_manager(view: &mut NodeView, manager: &JobManager, status: &Node
     let is_first_start =
         manager.restarts == 0 && !matches!(manager.state, JobState::Running | JobState::Failed);
     view.caption = if is_first_start { "CREATED" } else { flink_name(manager.state) }.to_owned();
-    view.items.push(Item::Fact("flink-restart-count", manager.restarts.to_string()));
+    view.items.push(Item::fact("flink-restart-count", manager.restarts.to_string()));
     let tasks = manager.slots.iter().enumerate().map(|(index, slot)| {
         let state = match slot.state {
             _ if !slot.is_alive => localized("phrase-flink-unreachable", &[]),
@@ -147,9 +147,9 @@ fn describe_job_manager(view: &mut NodeView, manager: &JobManager, status: &Node
             SlotState::Running => "RUNNING".to_owned(),
             SlotState::Canceling => "CANCELING".to_owned(),
         };
-        (node_of_slot(index).0, state, 0)
+        PeerState { node: node_of_slot(index).0, state, hue: 0 }
     });
-    view.items.push(Item::Matrix("flink-tasks", tasks.collect()));
+    view.items.push(Item::Matrix { label: "flink-tasks", peers: tasks.collect() });
 }
 
 fn describe_task_manager(view: &mut NodeView, manager: &TaskManager, status: &NodeStatus) {
@@ -161,10 +161,10 @@ fn describe_task_manager(view: &mut NodeView, manager: &TaskManager, status: &No
     }
     .to_owned();
     let Some(task) = &manager.task else { return };
-    let [busy, backpressured] = task.meter.0.percentages(status.elapsed);
-    view.items.push(Item::Fact("flink-busy", format!("{busy}%")));
-    view.items.push(Item::Fact("flink-backpressured", format!("{backpressured}%")));
-    view.items.push(Item::Fact("flink-last-barrier", task.barriers.checkpoint.to_string()));
+    let [busy, backpressured] = task.meter.percentages(status.elapsed);
+    view.items.push(Item::fact("flink-busy", format!("{busy}%")));
+    view.items.push(Item::fact("flink-backpressured", format!("{backpressured}%")));
+    view.items.push(Item::fact("flink-last-barrier", task.barriers.checkpoint.to_string()));
     describe_operator(view, task, &manager.config);
 }
 
@@ -173,51 +173,51 @@ fn describe_operator(view: &mut NodeView, task: &Task, config: &Config) {
     match &task.operator {
         Operator::Source(source) => {
             if has_windows {
-                view.items.push(Item::Fact("flink-watermark", seconds(source.valve.watermark)));
+                view.items.push(Item::fact("flink-watermark", seconds(source.valve.watermark)));
             }
             let rows = source.splits.iter().map(|split| row(split.state.partition + 1, split.state.offset));
-            view.items.push(Item::Table("flink-offsets", rows.collect()));
+            view.items.push(Item::Table { label: "flink-offsets", rows: rows.collect() });
         }
         Operator::Counter(counter) if has_windows => {
-            view.items.push(Item::Fact("flink-watermark", seconds(counter.valve.watermark)));
-            view.items.push(Item::Fact("flink-dropped", counter.state.dropped.to_string()));
+            view.items.push(Item::fact("flink-watermark", seconds(counter.valve.watermark)));
+            view.items.push(Item::fact("flink-dropped", counter.state.dropped.to_string()));
             let range = |start: Nanos| format!("{}–{}", start / SECOND, seconds(start + config.window));
             let windows = counter.state.windows.iter().take(MAX_TABLE_ROWS);
-            let rows = windows.map(|(start, window)| row(range(*start), window.summary.0.clicks));
-            view.items.push(Item::Table("flink-windows", rows.collect()));
+            let rows = windows.map(|(start, window)| row(range(*start), window.summary.clicks));
+            view.items.push(Item::Table { label: "flink-windows", rows: rows.collect() });
         }
         Operator::Counter(counter) => {
             let rows = counter.state.results.iter().take(MAX_TABLE_ROWS).map(|(key, count)| row(key, count));
-            view.items.push(Item::Table("flink-counts", rows.collect()));
+            view.items.push(Item::Table { label: "flink-counts", rows: rows.collect() });
         }
         Operator::Sink(sink) => {
-            view.items.push(Item::Fact("flink-pre-committed", sink.pre_committed().len().to_string()))
+            view.items.push(Item::fact("flink-pre-committed", sink.pre_committed().len().to_string()))
         }
     }
 }
 
-fn row(name: impl ToString, value: impl ToString) -> (String, String, u32) {
-    (name.to_string(), value.to_string(), 0)
+fn row(name: impl ToString, value: impl ToString) -> TableRow {
+    TableRow { name: name.to_string(), value: value.to_string(), hue: 0 }
 }
 
 fn describe_log(view: &mut NodeView, log: &Log, status: &NodeStatus) {
     view.caption = localized("phrase-flink-partitions", &[("count", &log.offsets().count())]);
-    view.items.push(Item::Fact("flink-replayed", log.replayed.to_string()));
+    view.items.push(Item::fact("flink-replayed", log.replayed.to_string()));
     if status.up {
-        view.items.push(Item::Fact("flink-lag", log.lag().to_string()));
+        view.items.push(Item::fact("flink-lag", log.lag().to_string()));
         let rows = (1..)
             .zip(log.offsets())
             .map(|(partition, (offset, end))| row(partition, format!("{offset} / {end}")));
-        view.items.push(Item::Table("flink-log-offsets", rows.collect()));
+        view.items.push(Item::Table { label: "flink-log-offsets", rows: rows.collect() });
     }
 }
 
 fn describe_store(view: &mut NodeView, ledger: &Ledger) {
     view.caption = localized("phrase-flink-results", &[("count", &ledger.visible())]);
-    view.items.push(Item::Fact("flink-duplicates", ledger.total(Fate::Duplicate).to_string()));
-    view.items.push(Item::Fact("flink-pending", ledger.pending().to_string()));
-    view.items.push(Item::Fact("flink-checksum", format!("{:016X}", ledger.checksum())));
+    view.items.push(Item::fact("flink-duplicates", ledger.total(Fate::Duplicate).to_string()));
+    view.items.push(Item::fact("flink-pending", ledger.pending().to_string()));
+    view.items.push(Item::fact("flink-checksum", format!("{:016X}", ledger.checksum())));
     let latest = ledger.sinks.iter().flat_map(|sink| sink.latest.values()).take(MAX_TABLE_ROWS);
     view.items
-        .push(Item::Table("flink-latest", latest.map(|result| row(result.key, result.count)).collect()));
+        .push(Item::Table { label: "flink-latest", rows: latest.map(|result| row(result.key, result.count)).collect() });
 }

@@ -40,7 +40,7 @@ pub(crate) struct PendingReconstruction {
 impl PendingReconstruction {
     /// Returns the sender and the receiver of the transfer that is under way.
     pub(super) fn current_hop(&self) -> Option<(NodeId, NodeId)> {
-        Some((self.sender.0, *self.targets.first()?))
+        Some((*self.sender, *self.targets.first()?))
     }
 }
 
@@ -125,7 +125,7 @@ impl NameNode {
         holders.retain(|(other, _)| *other != node);
         holders.push((node, block.stamp));
         if let Some(reconstruction) = self.reconstructions.get_mut(&block.id) {
-            reconstruction.sender.0 = node;
+            *reconstruction.sender = node;
             reconstruction.targets.retain(|other| *other != node);
             if reconstruction.targets.is_empty() {
                 self.reconstructions.remove(&block.id);
@@ -142,7 +142,7 @@ impl NameNode {
             holders.retain(|(other, _)| *other != node);
         }
         if !former.is_empty() {
-            self.former_replicas.0.insert(node, former);
+            self.former_replicas.insert(node, former);
         }
     }
 
@@ -318,7 +318,7 @@ impl NameNode {
             }
             let deadline = now + self.plan.config.reconstruction_timeout();
             let copy =
-                PendingReconstruction { source, targets: to.clone(), deadline, sender: DisplayOnly(source) };
+                PendingReconstruction { source, targets: to.clone(), deadline, sender: DisplayOnly::new(source) };
             self.reconstructions.insert(block.id, copy);
             self.queue_command(source, DatanodeCommand::Transfer(block, to));
         }

@@ -1,6 +1,6 @@
 //! Declares this system's capabilities for shared code.
 
-use netsplit_parts::capabilities::{Capabilities, Vocabulary};
+use netsplit_parts::capabilities::{KeyPrefix, Capabilities, Vocabulary};
 use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
@@ -10,7 +10,7 @@ pub(crate) static CAPABILITIES: Capabilities = Capabilities {
     is_product: true,
     narrator: Some(narrator_on_demand!(NARRATOR)),
     key_settings: "replication hsync namenodes",
-    key_prefixes: &[("hdfs", "log")],
+    key_prefixes: &[KeyPrefix { algorithm: "hdfs", prefix: "log" }],
     ..Capabilities::DEFAULT
 };
 

@@ -73,13 +73,13 @@ pub struct DataNode {
 impl DataNode {
     pub(super) fn new(plan: Arc<Plan>) -> Self {
         let (storage, disk) = (Disk::default(), Durable::default());
-        let (receivers, transfers, unsynced) = (Map::new(), Map::new(), DisplayOnly(Map::new()));
+        let (receivers, transfers, unsynced) = (Map::new(), Map::new(), DisplayOnly::new(Map::new()));
         Self { plan, storage, disk, receivers, transfers, epoch: 0, deleted: None, unsynced }
     }
 
     /// Returns whether a replica is only in the page cache, so that a power failure would erase it.
     pub(super) fn is_unsynced(&self, block_id: u64, elapsed: Nanos) -> bool {
-        let last_write = self.unsynced.0.get(&block_id);
+        let last_write = self.unsynced.get(&block_id);
         last_write.is_some_and(|written| elapsed < written + self.plan.config.write_back_delay())
     }
 
@@ -93,8 +93,8 @@ impl DataNode {
 
     fn write(&mut self, write: Write, ctx: &mut Ctx<'_, Member>) {
         match write {
-            Write::Replica(id, _) => self.unsynced.0.insert(id, ctx.elapsed()),
-            Write::Delete(id) => self.unsynced.0.remove(&id),
+            Write::Replica(id, _) => self.unsynced.insert(id, ctx.elapsed()),
+            Write::Delete(id) => self.unsynced.remove(&id),
             _ => None,
         };
         self.storage.apply(write.clone());
@@ -424,7 +424,7 @@ impl Role<Member> for DataNode {
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
         self.deleted = None;
         self.disk.retry(ctx);
-        self.unsynced.0.clear();
+        self.unsynced.clear();
         for effect in self.disk.synced(ticket) {
             match effect {
                 AfterSync::Data(block) => self.mark_stored(block, self.last_packet(), ctx),

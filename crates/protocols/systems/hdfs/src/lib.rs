@@ -67,7 +67,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
-use netsplit_parts::record::{Algorithm, Cap, Invariant, Leader, Needs, Setup, Start, System};
+use netsplit_parts::record::{ServerCount, FormerMessage, Algorithm, Cap, Invariant, Leader, Needs, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
 /// Everything that this crate registers.
@@ -95,7 +95,7 @@ static FAULT_MODEL: FaultModel = FaultModel {
 pub static HDFS: Algorithm = Algorithm {
     id: "hdfs",
     semantics: 6,
-    nodes: (3, 30, 6),
+    nodes: ServerCount { min: 3, max: 30, default: 6 },
     params: Config::TABLE,
     aliases: aliases::ALIASES,
     leader: Leader::Marked("namenode"),
@@ -107,16 +107,16 @@ pub static HDFS: Algorithm = Algorithm {
     ],
     messages: &concat_kinds::<{ REQUESTS.len() + Hdfs::KINDS.len() }>(&[REQUESTS, Hdfs::KINDS]),
     former: &[
-        ("Return", "NameNode reply"),
-        ("Pipeline stands", "Pipeline ready"),
-        ("Replica", "Block copy"),
-        ("Part of a replica", "Partial replica"),
-        ("Is a standby", "Standby confirmed"),
-        ("Journaled", "Journal ack"),
-        ("Heartbeat with a full disk", "Heartbeat (disk full)"),
+        FormerMessage { name: "Return", successor: Some("NameNode reply") },
+        FormerMessage { name: "Pipeline stands", successor: Some("Pipeline ready") },
+        FormerMessage { name: "Replica", successor: Some("Block copy") },
+        FormerMessage { name: "Part of a replica", successor: Some("Partial replica") },
+        FormerMessage { name: "Is a standby", successor: Some("Standby confirmed") },
+        FormerMessage { name: "Journaled", successor: Some("Journal ack") },
+        FormerMessage { name: "Heartbeat with a full disk", successor: Some("Heartbeat (disk full)") },
     ],
     series: view::Measured::SERIES,
-    lanes: &[("active", "")],
+    lanes: &["active"],
     actions: &[
         ActionKind::on_roles(operator::FAILOVER, &["namenode"]),
         ActionKind::on_roles(operator::START, &["namenode"]),

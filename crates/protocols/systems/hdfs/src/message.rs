@@ -118,9 +118,9 @@ messages! {
         /// `(request number, the block's content)`. The content is `None` if the DataNode lacks the block.
         BlockData(u64, Option<u64>): Data Pill "Block data",
         /// A DataNode is up.
-        Heartbeat: Gossip HollowSquare,
+        Heartbeat: Gossip HollowSquare (heartbeat),
         /// The reply to a heartbeat: the NameNode's epoch (0 unless it is active) and its commands.
-        HeartbeatResponse(u64, Vec<DatanodeCommand>): Gossip Square "Heartbeat answer",
+        HeartbeatResponse(u64, Vec<DatanodeCommand>): Gossip Square "Heartbeat answer" (heartbeat),
         /// A full block report, listing a DataNode's finalized replicas.
         BlockReport(Vec<Block>): Gossip Hexagon "Block report",
         /// An incremental block report for one new replica.
@@ -166,6 +166,6 @@ messages! {
         /// A JournalNode could not write what the NameNode of this epoch sent.
         JournalFailed(u64): Append HollowSquare "Journal write failed",
         /// The heartbeat of a DataNode that has no room for another block.
-        HeartbeatDiskFull: Gossip HollowSquare "Heartbeat (disk full)",
+        HeartbeatDiskFull: Gossip HollowSquare "Heartbeat (disk full)" (heartbeat),
     }
 }

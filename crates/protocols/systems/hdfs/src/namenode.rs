@@ -126,16 +126,16 @@ impl NameNode {
             recalled_edits: 0,
             last_block_report: 0,
             draws: 0,
-            former_replicas: DisplayOnly(Map::new()),
+            former_replicas: DisplayOnly::new(Map::new()),
             committed_before_crash: DisplayOnly::default(),
-            rejected_before_crash: DisplayOnly(0),
+            rejected_before_crash: DisplayOnly::new(0),
         }
     }
 
     /// The number of edits that were uncommitted when it aborted, in all incarnations.
     pub(super) fn rejected_edits(&self) -> u64 {
         let uncommitted = (self.log.len() as u64).saturating_sub(self.applied);
-        self.rejected_before_crash.0 + if self.state == State::Aborted { uncommitted } else { 0 }
+        *self.rejected_before_crash + if self.state == State::Aborted { uncommitted } else { 0 }
     }
 
     /// Whether it answers clients.
@@ -257,9 +257,9 @@ impl NameNode {
 
 impl Role<Member> for NameNode {
     fn keep_display_state(&mut self, crashed: &Self) {
-        self.rejected_before_crash.0 = crashed.rejected_edits();
-        self.committed_before_crash.0 = match crashed.applied {
-            0 => crashed.committed_before_crash.0.clone(),
+        *self.rejected_before_crash = crashed.rejected_edits();
+        *self.committed_before_crash = match crashed.applied {
+            0 => (*crashed.committed_before_crash).clone(),
             edits => (edits, Arc::new(crashed.namespace.clone())),
         };
     }

@@ -1,6 +1,6 @@
 //! Says what the cluster is waiting for and what it decides.
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
+use netsplit_parts::narration::{QuorumTally, Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
@@ -127,7 +127,7 @@ impl Cluster<'_> {
         let journals = count_journals(blocking("why-hdfs-no-journal-quorum"), context, node, active);
         let disk = &context.core.nodes[node as usize];
         let interval = Arg::Time(self.plan.config.resource_check_interval());
-        let wait = if journals.tally.is_some_and(|(have, need)| have < need) {
+        let wait = if journals.tally.is_some_and(|QuorumTally { received: have, needed: need }| have < need) {
             let wait = journals.with("timeout", Arg::Time(QUORUM_TIMEOUT)).vary("journalnodes");
             let Some(oldest) = active.pending_calls.front() else { return Some(wait.by([node])) };
             return Some(wait.timer(node, context.since(node, oldest.arrived_at), QUORUM_TIMEOUT));

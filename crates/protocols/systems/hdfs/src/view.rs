@@ -2,7 +2,7 @@
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
+use netsplit_sim::view::{LaneBand, PeerState, TableRow, Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
 
 use super::{Block, DataNode, JournalNode, Member, NameNode, State, operator};
 use netsplit_parts::client::Client;
@@ -39,8 +39,8 @@ pub(super) fn datanode(datanode: &DataNode, _: &NodeStatus, detail: Detail) -> N
         hue: *id as u32,
         solid: replica.is_finalized,
     };
-    view.items.push(Item::Cells("hdfs-blocks", last.map(cell).collect()));
-    view.items.push(Item::Fact("hdfs-pipelines", datanode.receivers.len().to_string()));
+    view.items.push(Item::Cells { label: "hdfs-blocks", cells: last.map(cell).collect() });
+    view.items.push(Item::fact("hdfs-pipelines", datanode.receivers.len().to_string()));
     view
 }
 
@@ -60,32 +60,28 @@ pub(super) fn namenode(namenode: &NameNode, status: &NodeStatus, detail: Detail)
     }
     if !status.up {
         view.caption = localized("phrase-edits", &[("number", &namenode.recalled_edits)]);
-        view.items.push(Item::Fact("hdfs-edits", namenode.recalled_edits.to_string()));
+        view.items.push(Item::fact("hdfs-edits", namenode.recalled_edits.to_string()));
         return view;
     }
     view.caption = localized("phrase-epoch", &[("epoch", &namenode.epoch)]);
-    view.items.push(Item::Fact("hdfs-files", namenode.namespace.files.len().to_string()));
+    view.items.push(Item::fact("hdfs-files", namenode.namespace.files.len().to_string()));
     let states = namenode.nodes.iter().map(|(node, descriptor)| {
         let state = match descriptor {
             descriptor if namenode.is_stale(descriptor, status.elapsed) => "phrase-stale",
             descriptor if descriptor.is_live => "phrase-live",
             _ => "phrase-dead",
         };
-        (node.0, localized(state, &[]), u32::from(state != "phrase-live"))
+        PeerState { node: node.0, state: localized(state, &[]), hue: u32::from(state != "phrase-live") }
     });
-    view.items.push(Item::Matrix("hdfs-datanodes", states.collect()));
+    view.items.push(Item::Matrix { label: "hdfs-datanodes", peers: states.collect() });
     if detail == Detail::Full {
         let rows = namenode.namespace.files.iter().filter_map(|(file, id)| {
             let block = namenode.namespace.block(*id)?;
             let nodes: Vec<String> =
                 namenode.replicas(block).map(|node| format!("n{}", node.0 + 1)).collect();
-            Some((
-                names::format_key(*file),
-                localized("phrase-block-locations", &[("block", &id), ("nodes", &nodes.join(" "))]),
-                *id as u32,
-            ))
+            Some(TableRow { name: names::format_key(*file), value: localized("phrase-block-locations", &[("block", &id), ("nodes", &nodes.join(" "))]), hue: *id as u32 })
         });
-        view.items.push(Item::Table("hdfs-where", rows.collect()));
+        view.items.push(Item::Table { label: "hdfs-where", rows: rows.collect() });
     }
     view
 }
@@ -96,8 +92,8 @@ pub(super) fn journal(journal_node: &JournalNode, detail: Detail) -> NodeView {
     view.hue = journal.promised as u32;
     if detail > Detail::Dot {
         view.caption = localized("phrase-epoch", &[("epoch", &journal.promised)]);
-        view.items.push(Item::Fact("hdfs-promised", journal.promised.to_string()));
-        view.items.push(Item::Fact("hdfs-edits", journal.edits.len().to_string()));
+        view.items.push(Item::fact("hdfs-promised", journal.promised.to_string()));
+        view.items.push(Item::fact("hdfs-edits", journal.edits.len().to_string()));
     }
     view
 }
@@ -125,7 +121,7 @@ impl Overview for Member {
         let mut view = ClusterView { remedy: operator::remedy(nodes, up), ..ClusterView::default() };
         for (index, node) in active_namenodes(nodes, up) {
             let first = nodes.iter().position(|(_, node)| node.namenode().is_some()).unwrap_or(0);
-            view.bands.push(("active", format!("nn{}", index - first + 1), node.epoch as u32));
+            view.bands.push(LaneBand { lane: "active", label: format!("nn{}", index - first + 1), hue: node.epoch as u32 });
         }
         let Some((_, node)) = active_namenode(nodes, up) else { return view };
         let blocks = node.namespace.files.values().filter_map(|id| node.namespace.block(*id));

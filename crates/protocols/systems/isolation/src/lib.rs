@@ -26,7 +26,8 @@ mod watch;
 
 use netsplit_parts::build_on_demand;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
-use netsplit_parts::record::{Algorithm, Hues, Setup, System, TRANSACTIONS, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, Hues, Setup, System, TRANSACTIONS, Uses};
+use netsplit_sim::core::KeepaliveTimeout;
 use netsplit_sim::declare::{Layout, NodeRole};
 use netsplit_sim::{Cluster, NodeId};
 
@@ -50,7 +51,7 @@ static ISOLATION: Algorithm = Algorithm {
     id: "isolation",
     semantics: 5,
     pattern: TRANSACTIONS,
-    nodes: (1, 1, 1),
+    nodes: ServerCount { min: 1, max: 1, default: 1 },
     params: Config::TABLE,
     aliases: config::ALIASES,
     roles: &[
@@ -79,7 +80,7 @@ const SESSION_ROLE: u8 = 1;
 fn cluster(setup: &Setup) -> Cluster<Member> {
     let config = Config::of(&setup.settings);
     let mut meta = setup.meta("db1".to_owned(), DATABASE_ROLE);
-    meta.keepalive_timeouts = vec![(SESSION_ROLE, config.keepalive)];
+    meta.keepalive_timeouts = vec![KeepaliveTimeout { peer_role: SESSION_ROLE, timeout: config.keepalive }];
     let mut nodes = vec![(meta, Member::Server(Box::new(server::Server::new(config.clone()))))];
     for id in 0..config.sessions as usize {
         let meta = setup.meta(format!("s{}", id + 1), SESSION_ROLE);

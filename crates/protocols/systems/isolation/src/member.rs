@@ -97,7 +97,7 @@ impl Node for Member {
         const BYTES_PER_ENTRY: usize = 160;
         let entries = match self {
             Self::Server(server) => server.database.history().len() + server.database.versions().len(),
-            Self::Session(session) => session.transcript.0.len(),
+            Self::Session(session) => session.transcript.len(),
         };
         (entries + 4) * BYTES_PER_ENTRY
     }

@@ -79,7 +79,7 @@ fn outage(context: &NarrationContext<'_>, server: &Server, sessions: &[&Session]
     let outages = [
         (!context.is_up(DATABASE.0), "why-isolation-down"),
         (!context.is_running(DATABASE.0), "why-isolation-paused"),
-        (server.unsynced_saves.0 > 0 && !context.can_sync(DATABASE.0), "why-isolation-no-sync"),
+        (*server.unsynced_saves > 0 && !context.can_sync(DATABASE.0), "why-isolation-no-sync"),
         (!sessions.iter().any(|it| is_connected(context, it.id)), "why-isolation-unreachable"),
     ];
     // At time 0, the nodes have yet to start.
@@ -90,7 +90,7 @@ fn outage(context: &NarrationContext<'_>, server: &Server, sessions: &[&Session]
 /// Describes a statement's wait for a lock, with the timeout that will end it, if any.
 fn lock_wait(context: &NarrationContext<'_>, server: &Server, session: SessionId, wait: Wait) -> Reason {
     let (node, config) = (session::node(session).0, &server.config);
-    let elapsed = context.since(DATABASE.0, server.wait_starts.0[session]);
+    let elapsed = context.since(DATABASE.0, server.wait_starts[session]);
     let blocking =
         |id| Reason::blocking(wait_text(id, &server.database, session, wait, server.statement_kind(session)));
     let reason = match config.product() {

@@ -1,6 +1,6 @@
 //! The actions that make up a script, and what the console needs to know about them.
 
-use netsplit_parts::capabilities::script::{Execution, Script, Session, Status, WholeScript};
+use netsplit_parts::capabilities::script::{ScriptError, SessionStatement, Execution, Script, Session, Status, WholeScript};
 use netsplit_sim::declare::Settings;
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{Nanos, SECOND};
@@ -101,25 +101,25 @@ impl Script for Sql {
         settings: &Settings,
         setup: &str,
         statements: &[&str],
-    ) -> Result<(), (Option<usize>, Text)> {
+    ) -> Result<(), ScriptError> {
         let product = Config::of(settings).product();
-        let data = syntax::load(product, setup).map_err(|reason| (None, reason))?;
-        syntax::check_names(product, &data, statements).map_err(|(index, reason)| (Some(index), reason))
+        let data = syntax::load(product, setup).map_err(|message| ScriptError { statement: None, message })?;
+        syntax::check_names(product, &data, statements).map_err(|(index, message)| ScriptError { statement: Some(index), message })
     }
 
     fn read_whole(&self, text: &str) -> Result<Option<WholeScript>, Text> {
         paste::read(text)
     }
 
-    fn preamble_length(&self, statements: &[(&str, &str)]) -> usize {
-        let creates = |(_, text): &(&str, &str)| {
+    fn preamble_length(&self, statements: &[SessionStatement]) -> usize {
+        let creates = |SessionStatement { text, .. }: &SessionStatement| {
             matches!(kind_of(text), Some(StatementKind::CreateTable | StatementKind::AddConstraint))
         };
         let Some(last) = statements.iter().rposition(creates) else { return 0 };
         // Without autocommit, an INSERT begins a transaction.
         let mut autocommits = true;
-        let preparing = statements[last + 1..].iter().take_while(|(node, text)| match kind_of(text) {
-            Some(StatementKind::Insert | StatementKind::Commit) => autocommits && *node == statements[last].0,
+        let preparing = statements[last + 1..].iter().take_while(|SessionStatement { session, text }| match kind_of(text) {
+            Some(StatementKind::Insert | StatementKind::Commit) => autocommits && *session == statements[last].session,
             Some(StatementKind::Set) => {
                 autocommits &= !text.to_ascii_lowercase().contains("autocommit");
                 true
@@ -161,7 +161,7 @@ impl Script for Sql {
         };
         let (server, sessions) = member::split(cluster.nodes());
         let describe = |session: &session::Session| {
-            let statements = session.transcript.0.iter().map(|line| {
+            let statements = session.transcript.iter().map(|line| {
                 let (status, result) = outcome::describe(line, session.id, &server.database);
                 let mut execution = Execution::new(line.submitted_at, status, result);
                 execution.answer = outcome::answer(line, server.database.product());

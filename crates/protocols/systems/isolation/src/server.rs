@@ -95,7 +95,7 @@ impl Server {
             responses: Durable::default(),
             findings: DisplayOnly::default(),
             wait_starts: DisplayOnly::default(),
-            unsynced_saves: DisplayOnly(0),
+            unsynced_saves: DisplayOnly::new(0),
         }
     }
 
@@ -112,13 +112,13 @@ impl Server {
     pub(crate) fn keep_display_state(&mut self, crashed: Self) {
         (self.database, self.findings) = (crashed.database, crashed.findings);
         self.database.crash();
-        self.findings.0.update(&self.database, Default::default(), &[]);
+        self.findings.update(&self.database, Default::default(), &[]);
     }
 
     pub(crate) fn load(&mut self, dump: &Dump) {
         self.database = open(&self.config, dump);
         self.saved = self.database.dump();
-        self.findings.0.start_history();
+        self.findings.start_history();
     }
 
     /// Replaces the tables, which closes all connections. Returns false if the action has no valid initial data.
@@ -196,7 +196,7 @@ impl Server {
         for effect in self.responses.synced(ticket) {
             match effect {
                 Some((session, response)) => ctx.send(session::node(session), response),
-                None => self.unsynced_saves.0 -= 1,
+                None => *self.unsynced_saves -= 1,
             }
         }
     }
@@ -220,7 +220,7 @@ impl Server {
         if has_committed && self.database.dump() != self.saved {
             self.save(ctx);
         }
-        self.findings.0.update(&self.database, earlier_waits, &events);
+        self.findings.update(&self.database, earlier_waits, &events);
         for event in events {
             match event {
                 Event::Finished { session, result, .. } => {
@@ -230,7 +230,7 @@ impl Server {
                     if let Some(cause) = cause
                         && has_resumed
                     {
-                        self.findings.0.releases.push(((session, request), cause));
+                        self.findings.releases.push(((session, request), cause));
                     }
                     self.respond(session, result, ctx);
                 }
@@ -241,7 +241,7 @@ impl Server {
                     // MySQL resolves a deadlock at once, so the statement that closes the cycle may not wait at all.
                     self.connections[session].has_waited |= self.database.wait(session).is_some();
                     let request = self.connections[session].latest_request.unwrap_or_default();
-                    self.wait_starts.0[session] = ctx.elapsed();
+                    self.wait_starts[session] = ctx.elapsed();
                     ctx.set_timer(self.config.wait_timeout(), Timer::Wait(session, request, wait.id));
                 }
             }
@@ -253,7 +253,7 @@ impl Server {
         self.responses.write(self.saved.clone(), ctx);
         let is_durable = self.responses.when_durable(None, ctx).is_some();
         if !is_durable {
-            self.unsynced_saves.0 += 1;
+            *self.unsynced_saves += 1;
         }
         if self.responses.refused_writes() == 1 {
             ctx.set_timer(RETRY_INTERVAL, Timer::RetryWrite);

@@ -87,7 +87,7 @@ impl Session {
 
     pub(crate) fn keep_display_state(&mut self, crashed: Self) {
         self.transcript = crashed.transcript;
-        for line in self.transcript.0.iter_mut().rev().take(crashed.queue.len()) {
+        for line in self.transcript.iter_mut().rev().take(crashed.queue.len()) {
             line.progress = match line.progress {
                 Progress::Sent => Progress::Unanswered,
                 _ => Progress::Finished(line.submitted_at, Outcome::CONNECTION_LOST),
@@ -96,9 +96,9 @@ impl Session {
     }
 
     pub(crate) fn submit(&mut self, text: Arc<str>, ctx: &mut Ctx<'_, Member>) {
-        self.transcript.0.push(Line {
+        self.transcript.push(Line {
             text: text.clone(),
-            submitted_at: ctx.time_for_scene().0,
+            submitted_at: *ctx.time_for_scene(),
             request: None,
             progress: Progress::Queued,
         });
@@ -117,7 +117,7 @@ impl Session {
             self.note_autocommit();
         }
         let in_transaction = outcome.in_transaction;
-        let progress = Progress::Finished(ctx.time_for_scene().0, outcome);
+        let progress = Progress::Finished(*ctx.time_for_scene(), outcome);
         if is_lost {
             self.reconnect(progress);
         } else {
@@ -172,7 +172,7 @@ impl Session {
                 let request = Request { id: self.request, text, autocommits: self.autocommits };
                 return ctx.send(DATABASE, Wire::Statement(request));
             }
-            self.abandon(Progress::Finished(ctx.time_for_scene().0, Outcome::CONNECTION_LOST));
+            self.abandon(Progress::Finished(*ctx.time_for_scene(), Outcome::CONNECTION_LOST));
         }
     }
 
@@ -184,7 +184,7 @@ impl Session {
     /// Records the progress of the first unfinished statement, if there is one.
     fn record(&mut self, progress: Progress) {
         let finished = self.finished();
-        if let Some(line) = self.transcript.0.get_mut(finished) {
+        if let Some(line) = self.transcript.get_mut(finished) {
             if matches!(progress, Progress::Sent) {
                 line.request = Some(self.request);
             }
@@ -194,7 +194,7 @@ impl Session {
 
     /// Returns the last value that any query has returned.
     pub(crate) fn last_value_read(&self) -> Option<Value> {
-        self.transcript.0.iter().rev().find_map(|line| match &line.progress {
+        self.transcript.iter().rev().find_map(|line| match &line.progress {
             Progress::Finished(_, Outcome { result: Ok(reply), .. }) => {
                 reply.rows()?.pop()?.pop().filter(|value| *value != Value::Null)
             }
@@ -204,6 +204,6 @@ impl Session {
 
     /// Returns the number of statements that have ended.
     pub(crate) fn finished(&self) -> usize {
-        self.transcript.0.len() - self.queue.len()
+        self.transcript.len() - self.queue.len()
     }
 }

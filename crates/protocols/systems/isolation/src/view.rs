@@ -2,7 +2,7 @@
 
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::measures;
-use netsplit_sim::view::{Body, ClusterView, IntervalStyle, Item, NodeView, Text, TimelineInterval};
+use netsplit_sim::view::{TableRow, Body, ClusterView, IntervalStyle, Item, NodeView, Text, TimelineInterval};
 use netsplit_sql::{Database, IndexId, Level, MAX_SESSIONS, Product, Status, Version, VersionId};
 
 use crate::findings::waits;
@@ -23,7 +23,7 @@ measures! {
 }
 
 pub(crate) fn overview(server: &Server) -> ClusterView {
-    let findings = &server.findings.0;
+    let findings = &*server.findings;
     let metrics = Metrics {
         blocked_sessions: waits(&server.database).iter().flatten().count() as f64,
         commits: findings.commits as f64,
@@ -75,7 +75,7 @@ pub(crate) fn newest_versions(database: &Database, accepts: &dyn Fn(Status) -> b
 }
 
 /// Returns a row's key and its other values.
-fn row_entry(database: &Database, version: VersionId) -> (String, String, u32) {
+fn row_entry(database: &Database, version: VersionId) -> TableRow {
     let Version { table, id, .. } = database.versions()[version];
     let (row, key) =
         (RowName::new(database, IndexId::primary(table), id), database.table(table).key_columns());
@@ -87,7 +87,7 @@ fn row_entry(database: &Database, version: VersionId) -> (String, String, u32) {
         "number" => format!("{} #{id}", row.table),
         _ => format!("{}: {}", row.table, row.equations),
     };
-    (name, values.join(", "), 0)
+    TableRow { name, value: values.join(", "), hue: 0 }
 }
 
 pub(crate) fn server(server: &Server) -> NodeView {
@@ -97,9 +97,9 @@ pub(crate) fn server(server: &Server) -> NodeView {
     let mut view = NodeView::new(Body::Backend, "role-isolation-database");
     view.caption = product_name(database.product()).to_owned();
     view.items = vec![
-        Item::Fact("isolation-open-transactions", open.to_string()),
-        Item::Fact("isolation-locks", database.locks().len().to_string()),
-        Item::Table("isolation-committed-rows", rows.collect()),
+        Item::fact("isolation-open-transactions", open.to_string()),
+        Item::fact("isolation-locks", database.locks().len().to_string()),
+        Item::Table { label: "isolation-committed-rows", rows: rows.collect() },
     ];
     view
 }
@@ -113,11 +113,11 @@ pub(crate) fn session(session: &Session) -> NodeView {
     let mut view = NodeView::new(Body::Client, role);
     (view.hue, view.caption) = (HUES[session.id], NAMES[session.id].to_owned());
     view.items = vec![
-        Item::Fact("isolation-finished", session.finished().to_string()),
-        Item::Fact("isolation-queued", session.queue.len().saturating_sub(1).to_string()),
+        Item::fact("isolation-finished", session.finished().to_string()),
+        Item::fact("isolation-queued", session.queue.len().saturating_sub(1).to_string()),
     ];
     if let Some(value) = session.last_value_read() {
-        view.items.push(Item::Fact("isolation-last-read", naming::name(&value.to_string())));
+        view.items.push(Item::fact("isolation-last-read", naming::name(&value.to_string())));
     }
     let interval = |style, text| {
         Item::TimelineInterval(TimelineInterval { style, text, hue: HUES[session.id], until: None })

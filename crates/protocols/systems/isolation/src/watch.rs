@@ -63,7 +63,7 @@ impl watch::Watch<Member> for Watch {
             return None;
         }
         let (server, _) = member::split(nodes);
-        let anomalies = &server.findings.0.anomalies;
+        let anomalies = &server.findings.anomalies;
         let new = anomalies.iter().skip(self.reported_anomalies);
         self.reported_anomalies = anomalies.len();
         self.pending.extend(new.rev().filter_map(|evidence| report(evidence, &server.config)));

@@ -48,17 +48,17 @@ pub(crate) static VOCABULARY: Vocabulary = Vocabulary::EMPTY
 /// several parameter ids, or several values, separated by spaces.
 const IGNORED_PARAMS: &[Rule] = &[
     ("acks idempotence records", Because("design-ignored-no-publisher", Fact::NoPublisher)),
-    ("idempotence", Is("acks", "0 1")),
+    ("idempotence", Is { setting: "acks", values: "0 1" }),
     ("commits offset_reset max_poll sharing join poll_interval member_session", NO_CONSUMER),
-    ("join poll_interval member_session", Is("sharing", "assigned")),
+    ("join poll_interval member_session", Is { setting: "sharing", values: "assigned" }),
     ("member_heartbeat group_heartbeat", NO_CONSUMER),
-    ("member_heartbeat", Is("sharing", "assigned consumer")),
-    ("group_heartbeat", Is("sharing", "assigned eager cooperative")),
+    ("member_heartbeat", Is { setting: "sharing", values: "assigned consumer" }),
+    ("group_heartbeat", Is { setting: "sharing", values: "assigned eager cooperative" }),
     (
         "isolation transaction transaction_min_insync transaction_replication",
         Both(
-            &Because("design-ignored-no-transactions", Fact::NoneIs("commits", "transaction")),
-            &Because("", Fact::NoWriterWith("sink", "transactional")),
+            &Because("design-ignored-no-transactions", Fact::NoneIs { settings: "commits", value: "transaction" }),
+            &Because("", Fact::NoWriterWith { setting: "sink", value: "transactional" }),
         ),
     ),
 ];

@@ -70,7 +70,7 @@ mod writer;
 use std::sync::Arc;
 
 use netsplit_sim::Cluster;
-use netsplit_sim::core::NodeMeta;
+use netsplit_sim::core::{KeepaliveTimeout, NodeMeta};
 use netsplit_sim::declare::{NodeRole, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::{Ctx, NodeId};
@@ -152,7 +152,7 @@ pub static KAFKA: Algorithm = Algorithm {
     operations: &[Object::TOPIC, Object::CONSUMERS],
     messages: &concat_kinds::<{ REQUESTS.len() + Kafka::KINDS.len() }>(&[REQUESTS, Kafka::KINDS]),
     series: view::Measured::SERIES,
-    lanes: &[("partitions", ""), ("group", "")],
+    lanes: &["partitions", "group"],
     promises: params::promises,
     invariants: &[
         Invariant::equivalent_to("in_sync", "in_sync"),
@@ -419,7 +419,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     });
     let meta = |prefix: &str, index: u32, role: u8, sync: &Distribution| {
         let meta = setup.meta(format!("{prefix}{}", index + 1), role);
-        let timeouts = (0..=3).map(|other| (other, REQUEST_TIMEOUT)).collect();
+        let timeouts = (0..=3).map(|other| KeepaliveTimeout { peer_role: other, timeout: REQUEST_TIMEOUT }).collect();
         NodeMeta { workers: 1, sync_time: sync.clone(), keepalive_timeouts: timeouts, ..meta }
     };
     let plan_of = |name: &str| {

@@ -151,9 +151,9 @@ messages! {
         /// Confirms a registration: incarnation and broker epoch.
         BrokerRegistrationResponse(u32, u64): Vote HollowCircle "BrokerRegistration answer",
         /// A broker's heartbeat: its broker epoch, and the number of metadata records that it has applied.
-        BrokerHeartbeat(u64, u64): Vote HollowSquare "BrokerHeartbeat",
+        BrokerHeartbeat(u64, u64): Vote HollowSquare "BrokerHeartbeat" (heartbeat),
         /// The heartbeat response, which says whether the broker is fenced.
-        BrokerHeartbeatResponse(bool): Vote HollowCircle "BrokerHeartbeat answer",
+        BrokerHeartbeatResponse(bool): Vote HollowCircle "BrokerHeartbeat answer" (heartbeat),
         /// Proposes ISR changes: request id, broker epoch, proposals.
         AlterPartition(u64, u64, Arc<[IsrProposal]>): Vote Hexagon,
         /// The outcome of each proposed ISR change.
@@ -191,14 +191,14 @@ messages! {
         /// The generation and the member's assigned partitions.
         SyncGroupResponse(u32, Arc<[u32]>): Gossip Pill "Share of the partitions",
         /// A member's heartbeat, with its generation.
-        Heartbeat(u32): Gossip HollowSquare "Heartbeat",
+        Heartbeat(u32): Gossip HollowSquare "Heartbeat" (heartbeat),
         /// The group's generation and the member's status.
-        HeartbeatResponse(u32, MemberStatus): Gossip HollowTriangle "Heartbeat answer",
+        HeartbeatResponse(u32, MemberStatus): Gossip HollowTriangle "Heartbeat answer" (heartbeat),
         /// Removes the sender from the group.
         LeaveGroup: Gossip Hexagon,
         /// A heartbeat in the consumer protocol, with the partitions that the member owns. The response is
         /// its assignment.
-        ConsumerGroupHeartbeat(Arc<[u32]>): Gossip Square "ConsumerGroupHeartbeat",
+        ConsumerGroupHeartbeat(Arc<[u32]>): Gossip Square "ConsumerGroupHeartbeat" (heartbeat),
         /// A group member's offset commit: request id, generation, offsets.
         MemberOffsetCommit(u64, u32, Arc<[(u32, u64)]>): Client Triangle "OffsetCommit of a member",
         /// Fences a producer's earlier instances, and aborts their open transaction: request id, producer id.

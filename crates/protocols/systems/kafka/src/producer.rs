@@ -112,7 +112,7 @@ impl Producer {
             linger_deadline: 0,
             is_timeout_timer_running: false,
             acknowledged: 0,
-            acknowledged_by_epoch: DisplayOnly(Map::new()),
+            acknowledged_by_epoch: DisplayOnly::new(Map::new()),
             plan,
         }
     }
@@ -307,7 +307,7 @@ impl Producer {
         self.acknowledged += records;
         ctx.add_for_scene(crate::scene::ACKNOWLEDGED_RECORDS, records);
         let epoch = self.metadata.epoch(producer_batch.partition);
-        *self.acknowledged_by_epoch.0.get_or_insert_with(epoch, || 0) += records;
+        *self.acknowledged_by_epoch.get_or_insert_with(epoch, || 0) += records;
         producer_batch.calls.iter().for_each(|call| reply(call, Answer::Ok(None), ctx));
     }
 
@@ -484,7 +484,7 @@ impl Role<Member> for Producer {
         let mut view = NodeView::new(Body::Client, "role-client");
         if detail == Detail::Full {
             let in_flight = self.in_flight_requests.len().to_string();
-            view.items.push(Item::Fact("kafka-requests", in_flight));
+            view.items.push(Item::fact("kafka-requests", in_flight));
         }
         view
     }

@@ -71,8 +71,8 @@ impl Reader {
             last_request_id: 0,
             results_read: 0,
             duplicates_read: 0,
-            results_before_crash: DisplayOnly(0),
-            duplicates_before_crash: DisplayOnly(0),
+            results_before_crash: DisplayOnly::new(0),
+            duplicates_before_crash: DisplayOnly::new(0),
             latest: Vec::new(),
             connector: None,
             plan,
@@ -86,12 +86,12 @@ impl Reader {
 
     /// The number of results read in any incarnation. A restarted reader starts over, so a sum would count them twice.
     pub(super) fn total_results(&self) -> u64 {
-        self.results_read.max(self.results_before_crash.0)
+        self.results_read.max(*self.results_before_crash)
     }
 
     /// The number of duplicates among [`Self::total_results`].
     pub(super) fn total_duplicates(&self) -> u64 {
-        self.duplicates_read.max(self.duplicates_before_crash.0)
+        self.duplicates_read.max(*self.duplicates_before_crash)
     }
 
     /// The partitions of the results.
@@ -186,8 +186,8 @@ impl Role<Member> for Reader {
     }
 
     fn keep_display_state(&mut self, crashed: &Self) {
-        self.results_before_crash.0 = crashed.total_results();
-        self.duplicates_before_crash.0 = crashed.total_duplicates();
+        *self.results_before_crash = crashed.total_results();
+        *self.duplicates_before_crash = crashed.total_duplicates();
     }
 
     fn start(&mut self, disk: &super::Disk, ctx: &mut Ctx<'_, Member>) {

@@ -65,7 +65,7 @@ impl Broker {
         let Some(replica) = self.replicas.get_mut(&partition).filter(|replica| to < replica.log.end()) else {
             return;
         };
-        let (old_end, history) = (replica.log.end(), &mut replica.history.0);
+        let (old_end, history) = (replica.log.end(), &mut *replica.history);
         replica.log.truncate(to);
         history.truncated = old_end - replica.log.end();
         history.flushed = history.flushed.min(replica.log.end());
@@ -88,7 +88,7 @@ impl Broker {
     /// The operating system flushes the page cache.
     pub(super) fn write_back(&mut self, ctx: &mut Ctx<'_, Member>) {
         for (_, replica) in self.replicas.iter_mut() {
-            replica.history.0.flushed = replica.log.end();
+            replica.history.flushed = replica.log.end();
         }
         ctx.sync(WRITE_BACK_TICKET);
         ctx.set_timer(self.plan.config.write_back, Timer::WriteBack);

@@ -3,7 +3,7 @@
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small;
-use netsplit_sim::view::{
+use netsplit_sim::view::{LaneBand, PeerState, HashStep, TableRow, 
     Body, Cell, ClusterView, Detail, IntervalStyle, Item, KeyLocation, KeyRange, Mark, NodeView, ServerShare,
     StoredData, Text, TimelineInterval, localized,
 };
@@ -87,7 +87,7 @@ pub(super) fn broker(broker: &Broker, status: &NodeStatus, detail: Detail) -> No
     if let Some((_, replica)) =
         broker.replicas.iter().next().filter(|(first, _)| **first < broker.plan.config.partitions)
     {
-        view.items.push(Item::Cells("kafka-log", cells(&replica.log)));
+        view.items.push(Item::Cells { label: "kafka-log", cells: cells(&replica.log) });
     }
     if detail == Detail::Full {
         for (partition, replica) in broker.replicas.iter() {
@@ -96,7 +96,7 @@ pub(super) fn broker(broker: &Broker, status: &NodeStatus, detail: Detail) -> No
             {
                 let keys = broker.plan.group_ids().map(|id| broker.plan.offset_key(id, *partition));
                 let committed = keys.filter_map(|key| broker.offsets.get(&key).copied()).min();
-                view.items.push(Item::Strip(label, strip::replica(&replica.log, committed)));
+                view.items.push(Item::Strip { label, ranges: strip::replica(&replica.log, committed) });
             }
         }
         let rows = broker.replicas.iter().map(|(partition, replica)| {
@@ -122,17 +122,17 @@ pub(super) fn broker(broker: &Broker, status: &NodeStatus, detail: Detail) -> No
                     localized("phrase-leaderless-log", &[("committed", &log.high), ("end", &log.end())])
                 }
             };
-            (name, state, replica.epoch)
+            TableRow { name, value: state, hue: replica.epoch }
         });
-        view.items.push(Item::Table("kafka-replicas", rows.collect()));
+        view.items.push(Item::Table { label: "kafka-replicas", rows: rows.collect() });
         let committed_offsets = broker
             .offsets
             .iter()
-            .map(|(key, offset)| (broker.plan.offset_key_name("p", *key), offset.to_string(), 0));
+            .map(|(key, offset)| TableRow { name: broker.plan.offset_key_name("p", *key), value: offset.to_string(), hue: 0 });
         if broker.leads(broker.plan.offsets_partition()) && status.up {
-            view.items.push(Item::Table("kafka-offsets", committed_offsets.collect()));
+            view.items.push(Item::Table { label: "kafka-offsets", rows: committed_offsets.collect() });
         }
-        view.items.push(Item::Fact("kafka-truncated", broker.truncated.to_string()));
+        view.items.push(Item::fact("kafka-truncated", broker.truncated.to_string()));
     }
     view
 }
@@ -154,7 +154,7 @@ pub(super) fn controller(controller: &Controller, status: &NodeStatus, detail: D
         return view;
     }
     view.caption = localized("phrase-epoch", &[("epoch", &controller.epoch)]);
-    view.items.push(Item::Fact(
+    view.items.push(Item::fact(
         "kafka-metadata",
         localized("phrase-part-of-total", &[("part", &controller.high), ("total", &controller.log.len())]),
     ));
@@ -168,14 +168,14 @@ pub(super) fn controller(controller: &Controller, status: &NodeStatus, detail: D
                 ),
                 None => localized("phrase-leaderless-isr", &[("isr", &isr)]),
             };
-            (controller.plan.name(number), state, partition.leader_epoch)
+            TableRow { name: controller.plan.name(number), value: state, hue: partition.leader_epoch }
         });
-        view.items.push(Item::Table("kafka-partitions", rows.collect()));
+        view.items.push(Item::Table { label: "kafka-partitions", rows: rows.collect() });
         let brokers = (0..).zip(&controller.image.brokers).map(|(node, registration)| {
             let state = if registration.fenced { "phrase-fenced" } else { "phrase-works" };
-            (node, localized(state, &[]), u32::from(registration.fenced))
+            PeerState { node, state: localized(state, &[]), hue: u32::from(registration.fenced) }
         });
-        view.items.push(Item::Matrix("kafka-brokers", brokers.collect()));
+        view.items.push(Item::Matrix { label: "kafka-brokers", peers: brokers.collect() });
     }
     view
 }
@@ -189,7 +189,7 @@ pub(super) fn consumer(consumer: &Consumer, status: &NodeStatus, detail: Detail)
         let spans = consumer.processed.iter().flat_map(|(_, spans)| spans);
         let processed: u64 = spans.map(|(from, to)| to - from).sum();
         view.caption = localized("phrase-processed", &[("number", &processed)]);
-        view.items.push(Item::Fact("kafka-processed", processed.to_string()));
+        view.items.push(Item::fact("kafka-processed", processed.to_string()));
         return view;
     }
     let count: u64 = consumer.batch.iter().map(|(_, from, to)| to - from).sum();
@@ -219,20 +219,20 @@ pub(super) fn consumer(consumer: &Consumer, status: &NodeStatus, detail: Detail)
     }
     if let Some(membership) = &consumer.membership {
         view.hue = membership.generation;
-        view.items.push(Item::Fact("kafka-generation", membership.generation.to_string()));
+        view.items.push(Item::fact("kafka-generation", membership.generation.to_string()));
     }
     let rows = consumer.positions.iter().map(|(partition, position)| {
         let label = position.next.map_or_else(
             || localized("phrase-not-known-yet", &[]),
             |next| localized("phrase-consumer-position", &[("next", &next), ("fetched", &position.until)]),
         );
-        (format!("p{partition}"), label, partition + 1)
+        TableRow { name: format!("p{partition}"), value: label, hue: partition + 1 }
     });
     if detail == Detail::Full {
-        view.items.push(Item::Table("kafka-reads", rows.collect()));
+        view.items.push(Item::Table { label: "kafka-reads", rows: rows.collect() });
         for (partition, position) in consumer.positions.iter() {
             if let Some((label, next)) = LOG_LABELS.get(*partition as usize).zip(position.next) {
-                view.items.push(Item::Strip(label, strip::consumer(next, position.until, partition + 1)));
+                view.items.push(Item::Strip { label, ranges: strip::consumer(next, position.until, partition + 1) });
             }
         }
     }
@@ -249,8 +249,8 @@ pub(super) fn reader(reader: &Reader, status: &NodeStatus, detail: Detail) -> No
         return view;
     }
     view.caption = localized("phrase-kafka-results", &[("number", &reader.results_read)]);
-    view.items.push(Item::Fact("kafka-results", reader.results_read.to_string()));
-    view.items.push(Item::Fact("kafka-results-again", reader.duplicates_read.to_string()));
+    view.items.push(Item::fact("kafka-results", reader.results_read.to_string()));
+    view.items.push(Item::fact("kafka-results-again", reader.duplicates_read.to_string()));
     view
 }
 
@@ -377,7 +377,7 @@ impl<'a> ClusterState<'a> {
                 .collect::<Vec<_>>()
                 .join("; "),
         };
-        view.bands.push(("group", label, group.generation));
+        view.bands.push(LaneBand { lane: "group", label, hue: group.generation });
         if group.stage == Stage::PreparingRebalance {
             let names = |has_joined: bool| {
                 let members = group.members.iter().filter(|(_, member)| member.is_waiting == has_joined);
@@ -466,7 +466,7 @@ impl Overview for Member {
                         &[("partition", &format_args!("p{}", number)), ("epoch", &metadata.leader_epoch)],
                     ),
                 };
-                view.bands.push(("partitions", label, metadata.leader_epoch));
+                view.bands.push(LaneBand { lane: "partitions", label, hue: metadata.leader_epoch });
             }
             view.partitioning.ranges.push(KeyRange {
                 label: format!("p{number}"),
@@ -509,7 +509,7 @@ impl Overview for Member {
             None => Text::new("kafka-way-nobody"),
         };
         Some(KeyLocation {
-            hash: vec![("kafka-murmur2", hash.to_string()), ("kafka-partition", plan.name(partition))],
+            hash: vec![HashStep { label: "kafka-murmur2", value: hash.to_string() }, HashStep { label: "kafka-partition", value: plan.name(partition) }],
             owner: metadata.leader,
             replicas: metadata
                 .replicas

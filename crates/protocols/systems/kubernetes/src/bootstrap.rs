@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use netsplit_parts::record::Setup;
+use netsplit_parts::record::{ServerCount, Setup};
 use netsplit_sim::NodeId;
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::Settings;
@@ -190,7 +190,7 @@ pub fn capacity(manifests: &[spec::Object], settings: &Settings, initial_workers
                 || has_affinity(pod)
         })
     };
-    let (_, max_workers, _) = crate::KUBERNETES.nodes;
+    let ServerCount { max: max_workers, .. } = crate::KUBERNETES.nodes;
     let next_size = |size: u32| (size + size.div_ceil(4)).min(max_workers);
     let mut sizes =
         std::iter::successors(Some(initial_workers), |size| (*size < max_workers).then(|| next_size(*size)));

@@ -77,16 +77,16 @@ const APPLICATION_PARAMS: &[&str] = &["request_time", "database_writes"];
 /// several parameter ids, or several values, separated by spaces.
 const IGNORED_PARAMS: &[Rule] = &[
     ("min_replicas max_replicas target_utilization", Off("autoscaler")),
-    ("max_surge max_unavailable progress_deadline", Is("kind", "stateful_set")),
+    ("max_surge max_unavailable progress_deadline", Is { setting: "kind", values: "stateful_set" }),
     (
         "query_time",
         Because(
             "design-ignored-no-database-probe",
-            Fact::NoneIs("readiness_probe liveness_probe", "database"),
+            Fact::NoneIs { settings: "readiness_probe liveness_probe", value: "database" },
         ),
     ),
     (
         "probe_period probe_timeout failure_threshold",
-        Both(&Is("readiness_probe", "none"), &Both(&Is("liveness_probe", "none"), &Off("startup_probe"))),
+        Both(&Is { setting: "readiness_probe", values: "none" }, &Both(&Is { setting: "liveness_probe", values: "none" }, &Off("startup_probe"))),
     ),
 ];

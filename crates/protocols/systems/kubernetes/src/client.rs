@@ -130,7 +130,7 @@ impl<T: Copy + PartialEq> ApiClient<T> {
     /// Holds back the notes about the latest write until it has taken effect, which it may never do.
     pub(crate) fn note_on_success(&mut self, notes: impl IntoIterator<Item = Text>) {
         if let Some(pending) = self.pending.get_mut(&self.last_request) {
-            pending.notes.0.extend(notes);
+            pending.notes.extend(notes);
         }
     }
 
@@ -154,7 +154,7 @@ impl<T: Copy + PartialEq> ApiClient<T> {
             Message::Response { request, status, revision } => {
                 let PendingWrite { tag, write, notes, .. } = self.pending.remove(&request)?;
                 if status == Status::Ok {
-                    notes.0.into_iter().for_each(|note| ctx.notable(|| note));
+                    notes.into_inner().into_iter().for_each(|note| ctx.notable(|| note));
                 }
                 if revision > self.cache.revision {
                     self.unobserved.push((tag, revision));

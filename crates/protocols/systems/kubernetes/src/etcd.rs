@@ -17,7 +17,7 @@ use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::node::{Message as _, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{Detail, Item, NodeView};
+use netsplit_sim::view::{TableRow, Detail, Item, NodeView};
 use netsplit_sim::{NodeId, digest};
 
 use crate::member::{Context, Member, Timer};
@@ -183,16 +183,9 @@ impl Role<Member> for EtcdMember {
         let mut view = raft::views::node_view(&self.server.replica, status, detail.min(Detail::Card));
         if detail == Detail::Full {
             let row = |object: &Object| {
-                (
-                    format!("{} {}", object.kind_name(), object.meta().name),
-                    object.meta().version.to_string(),
-                    0,
-                )
+                TableRow { name: format!("{} {}", object.kind_name(), object.meta().name), value: object.meta().version.to_string(), hue: 0 }
             };
-            view.items.push(Item::Table(
-                "kubernetes-stored-objects",
-                self.objects().all().iter().map(row).collect(),
-            ));
+            view.items.push(Item::Table { label: "kubernetes-stored-objects", rows: self.objects().all().iter().map(row).collect() });
         }
         view
     }

@@ -49,7 +49,7 @@ use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, Leader, OPERATIONS, Start, System, Uses};
+use netsplit_parts::record::{ServerCount, ProductName, Algorithm, Invariant, Leader, OPERATIONS, Start, System, Uses};
 use netsplit_sim::declare::Condition;
 
 pub use bootstrap::{Capacity, capacity};
@@ -86,10 +86,10 @@ pub static KUBERNETES: Algorithm = Algorithm {
     pattern: OPERATIONS,
     semantics: 4,
     // The members of etcd come after the workers, and Raft needs their ids to be below 128.
-    nodes: (1, 100, 3),
+    nodes: ServerCount { min: 1, max: 100, default: 3 },
     params: params::Config::TABLE,
     aliases: aliases::ALIASES,
-    products: &[("k8s", "")],
+    products: &[ProductName { name: "k8s", preset: None }],
     leader: Leader::Marked("etcd_member"),
     roles: topology::ROLES,
     operations: &[Object::WORK],
@@ -97,7 +97,7 @@ pub static KUBERNETES: Algorithm = Algorithm {
     uses: |_| Uses { disk: true, ..Uses::WORK },
     start: Start { rate: 30.0, params: &[] },
     series: view::Metrics::SERIES,
-    lanes: &[("rollouts", "")],
+    lanes: &["rollouts"],
     actions: capabilities::ACTIONS,
     promises: params::promises,
     invariants: &[

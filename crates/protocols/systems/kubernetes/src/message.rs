@@ -92,7 +92,7 @@ messages! {
         PodRequest { call: Call, pod: Option<u64> }: Client Circle "Pod request",
         PodResponse { call: u64, answer: Answer }: Client HollowCircle "Pod response",
         Request { request: u64, write: Write }: Data Square "API request",
-        Heartbeat { request: u64 }: Append HollowSquare "Node heartbeat",
+        Heartbeat { request: u64 }: Append HollowSquare "Node heartbeat" (heartbeat),
         Response { request: u64, status: Status, revision: u64 }: Data TickSquare "API response",
         Watch { watch: u64, scope: Scope }: Gossip Diamond "List and watch",
         WatchEvents(Update): Gossip Pill "Object changes",

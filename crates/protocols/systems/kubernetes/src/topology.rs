@@ -6,7 +6,7 @@ use netsplit_parts::client::{ClientConfig, Route};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::record::Setup;
-use netsplit_sim::core::NodeMeta;
+use netsplit_sim::core::{KeepaliveTimeout, NodeMeta};
 use netsplit_sim::declare::NodeRole;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{Cluster, NodeId};
@@ -88,7 +88,7 @@ impl Topology {
 
 fn node_meta(setup: &Setup, role: u8, number: u32) -> NodeMeta {
     let mut meta = setup.meta(format!("{}{number}", ROLES[usize::from(role)].prefix), role);
-    meta.keepalive_timeouts = vec![(API_SERVER, CONNECTION_TIMEOUT), (ETCD, ETCD_KEEPALIVE)];
+    meta.keepalive_timeouts = vec![KeepaliveTimeout { peer_role: API_SERVER, timeout: CONNECTION_TIMEOUT }, KeepaliveTimeout { peer_role: ETCD, timeout: ETCD_KEEPALIVE }];
     // One thread keeps a stream's messages in order when the node's speed changes.
     meta.workers = if role == DATABASE { 0 } else { 1 };
     meta

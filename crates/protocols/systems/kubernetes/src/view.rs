@@ -8,7 +8,7 @@ use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small;
 use netsplit_sim::time::{Nanos, SECOND};
-use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, localized};
+use netsplit_sim::view::{LaneBand, PeerState, TableRow, Body, ClusterView, Detail, Item, NodeView, localized};
 
 use crate::admin::Admin;
 use crate::api::ApiServer;
@@ -85,14 +85,14 @@ impl Overview for Member {
             };
             let sets = objects.replica_sets_of(workload.meta.key);
             let set = sets.iter().find(|set| set.template == workload.template);
-            ("rollouts", label, crate::scene::hue_of(set.map_or(workload.revision, |set| set.number)))
+            LaneBand { lane: "rollouts", label, hue: crate::scene::hue_of(set.map_or(workload.revision, |set| set.number)) }
         });
         ClusterView { values: metrics.values(), bands: bands.collect(), ..ClusterView::default() }
     }
 }
 
 fn fact(label: &'static str, value: impl ToString) -> Item {
-    Item::Fact(label, value.to_string())
+    Item::fact(label, value.to_string())
 }
 
 fn seconds_ago(status: &NodeStatus, then: Nanos) -> String {
@@ -117,28 +117,25 @@ fn node_view(
     view
 }
 
-fn pod_row(pod: &Pod, status: PodStatus, is_terminating: bool) -> (String, String, u32) {
+fn pod_row(pod: &Pod, status: PodStatus, is_terminating: bool) -> TableRow {
     let phase = if is_terminating { "Terminating" } else { status.phase.name() };
     let args: [(&str, &dyn std::fmt::Display); 3] =
         [("phase", &phase), ("ready", &u8::from(status.is_ready)), ("restarts", &status.restarts)];
-    (pod.meta.name.to_string(), localized("phrase-kubernetes-pod", &args), pod.revision)
+    TableRow { name: pod.meta.name.to_string(), value: localized("phrase-kubernetes-pod", &args), hue: pod.revision }
 }
 
 fn pod_table(objects: &Objects) -> Item {
     let mut pods: Vec<_> = objects.pods.values().collect();
     small::sort_by_key(&mut pods, |pod| pod.meta.uid);
-    Item::Table(
-        "kubernetes-cached-pods",
-        pods.iter().map(|pod| pod_row(pod, pod.status, !pod.is_active())).collect(),
-    )
+    Item::Table { label: "kubernetes-cached-pods", rows: pods.iter().map(|pod| pod_row(pod, pod.status, !pod.is_active())).collect() }
 }
 
 fn endpoint_table(proxy: &Proxy) -> Item {
     let rows = proxy
         .endpoints
         .iter()
-        .map(|endpoint| (endpoint.node.0, endpoint.name.to_string(), endpoint.revision));
-    Item::Matrix("kubernetes-endpoints", rows.collect())
+        .map(|endpoint| PeerState { node: endpoint.node.0, state: endpoint.name.to_string(), hue: endpoint.revision });
+    Item::Matrix { label: "kubernetes-endpoints", peers: rows.collect() }
 }
 
 fn cache_revision(cache: &Objects) -> Item {
@@ -158,7 +155,7 @@ pub(crate) fn worker(worker: &Worker, status: &NodeStatus, detail: Detail) -> No
             .containers
             .values()
             .map(|container| pod_row(&container.pod, container.status, container.is_deleted));
-        vec![Item::Table("kubernetes-containers", rows.collect()), endpoint_table(&worker.proxy)]
+        vec![Item::Table { label: "kubernetes-containers", rows: rows.collect() }, endpoint_table(&worker.proxy)]
     })
 }
 
@@ -186,14 +183,14 @@ pub(crate) fn controller_manager(
             .monitor
             .health
             .iter()
-            .map(|(node, health)| (node.0, seconds_ago(status, health.heartbeat_at), 0));
+            .map(|(node, health)| PeerState { node: node.0, state: seconds_ago(status, health.heartbeat_at), hue: 0 });
         let sets = cache.workloads.keys().flat_map(|key| cache.replica_sets_of(*key));
         let sets = sets.map(|set| {
-            (set.meta.name.to_string(), format!("{}/{}", set.status.ready, set.replicas), set.number)
+            TableRow { name: set.meta.name.to_string(), value: format!("{}/{}", set.status.ready, set.replicas), hue: set.number }
         });
         vec![
-            Item::Matrix("kubernetes-last-heartbeat", heartbeats.collect()),
-            Item::Table("kubernetes-replica-sets", sets.collect()),
+            Item::Matrix { label: "kubernetes-last-heartbeat", peers: heartbeats.collect() },
+            Item::Table { label: "kubernetes-replica-sets", rows: sets.collect() },
             pod_table(cache),
         ]
     })
@@ -207,9 +204,9 @@ pub(crate) fn scheduler(scheduler: &Scheduler, _: &NodeStatus, detail: Detail) -
         let rows = cache.nodes.values().map(|node| {
             let pods = cache.pods.values().filter(|pod| pod.node == Some(node.id));
             let requested: u32 = pods.map(|pod| pod.template.cpu_request).sum();
-            (node.id.0, format!("{requested}/{}", node.cpu), 0)
+            PeerState { node: node.id.0, state: format!("{requested}/{}", node.cpu), hue: 0 }
         });
-        vec![Item::Matrix("kubernetes-requested-cpu", rows.collect())]
+        vec![Item::Matrix { label: "kubernetes-requested-cpu", peers: rows.collect() }]
     })
 }
 
@@ -234,8 +231,8 @@ pub(crate) fn database(database: &Database, _: &NodeStatus, detail: Detail) -> N
     };
     node_view(Body::Ring, "role-kubernetes-database", detail, &facts, &|| {
         let rows =
-            database.recent.iter().rev().map(|write| (write.pod.to_string(), write.token.to_string(), 0));
-        vec![Item::Table("kubernetes-recent-writes", rows.collect())]
+            database.recent.iter().rev().map(|write| TableRow { name: write.pod.to_string(), value: write.token.to_string(), hue: 0 });
+        vec![Item::Table { label: "kubernetes-recent-writes", rows: rows.collect() }]
     })
 }
 

@@ -49,7 +49,7 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::paxos;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Needs, Setup, Start, System, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, Invariant, LEADER_ELECTION, Needs, Setup, Start, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use store::Store;
 use worker::Worker;
@@ -84,7 +84,7 @@ pub static LEASES: Algorithm = Algorithm {
     id: "leases",
     pattern: LEADER_ELECTION,
     semantics: 4,
-    nodes: (1, 9, 3),
+    nodes: ServerCount { min: 1, max: 9, default: 3 },
     params: Config::TABLE,
     leader: netsplit_parts::record::Leader::Marked("worker"),
     roles: &[
@@ -95,7 +95,7 @@ pub static LEASES: Algorithm = Algorithm {
     ],
     messages: &concat_kinds::<{ REQUESTS.len() + Lease::KINDS.len() }>(&[REQUESTS, Lease::KINDS]),
     series: view::Measured::SERIES,
-    lanes: &[("holders", "")],
+    lanes: &["holders"],
     transport: Transport::Datagram,
     uses: |settings| Uses { clock: Config::of(settings).clock == Clock::Wall, ..Uses::DATA },
     // Clients wait until a worker holds the lease.
@@ -208,7 +208,7 @@ fn warnings(setup: &Setup) -> Vec<Text> {
 
 /// The Paxos settings of the lock service.
 const LOG: paxos::Config = paxos::Config {
-    election: (300 * MILLISECOND, 600 * MILLISECOND),
+    election: Some(paxos::TimeoutRange { min: 300 * MILLISECOND, max: 600 * MILLISECOND }),
     heartbeat: 100 * MILLISECOND,
     window: 16,
     planted_bug: paxos::PlantedBug::Nothing,

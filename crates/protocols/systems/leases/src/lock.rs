@@ -63,7 +63,7 @@ impl Lock {
             was_leader: false,
             proposed: Map::new(),
             grants: DisplayOnly::default(),
-            expiry_started: DisplayOnly(0),
+            expiry_started: DisplayOnly::new(0),
         }
     }
 
@@ -98,7 +98,7 @@ impl Lock {
 
     fn set_expiry_timer(&mut self, ctx: &mut Ctx<'_, Node>) {
         if self.holder.is_some() {
-            self.expiry_started.0 = ctx.elapsed();
+            *self.expiry_started = ctx.elapsed();
             ctx.set_timer(self.config.ttl, Timer::Expire(self.token, self.renewals));
         }
     }
@@ -135,13 +135,13 @@ impl Lock {
                         ctx.note(|| Text::new("lease-expired").with("token", token));
                     }
                     self.holder = None;
-                    self.grants.0.expired(ctx.elapsed());
+                    self.grants.expired(ctx.elapsed());
                 }
                 return;
             }
         };
         if granted {
-            self.grants.0.granted(worker, self.token, ctx.elapsed(), self.config.ttl);
+            self.grants.granted(worker, self.token, ctx.elapsed(), self.config.ttl);
         }
         if granted && self.core.role == PaxosRole::Leading {
             self.set_expiry_timer(ctx);

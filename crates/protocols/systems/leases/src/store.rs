@@ -71,7 +71,7 @@ impl Store {
         if self.config.guard == Guard::Fencing && token < newest {
             self.fenced += 1;
             ctx.count_for_scene(crate::scene::FENCED_REQUESTS);
-            self.recent.0.late = Some(late);
+            self.recent.late = Some(late);
             ctx.notable(|| {
                 Text::new("lease-fenced").with("holder", from).with("token", token).with("newest", newest)
             });
@@ -93,13 +93,13 @@ impl Store {
                     if token < newest {
                         self.stale += 1;
                         ctx.count_for_scene(crate::scene::STALE_WRITES);
-                        self.recent.0.overwrite(late, &self.state.document);
+                        self.recent.overwrite(late, &self.state.document);
                         ctx.notable(|| {
                             let text = Text::new("lease-overwrites").with("holder", from);
                             text.with("token", token).with("newest", newest)
                         });
                     }
-                    self.recent.0.written(token, token < newest, &document, ctx.elapsed());
+                    self.recent.written(token, token < newest, &document, ctx.elapsed());
                     self.state.document = document;
                     self.accepted = (self.accepted.0 + 1, token);
                     self.dirty = true;

@@ -1,7 +1,7 @@
 //! How nodes are displayed, and the cluster's metrics.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
-use netsplit_sim::view::{
+use netsplit_sim::view::{LaneBand, TableRow, 
     Body, ClusterView, Detail, IntervalStyle, Item, Mark, NodeView, Text, TimelineInterval, localized,
 };
 
@@ -37,8 +37,8 @@ pub(super) fn worker(worker: &Worker, status: &NodeStatus, detail: Detail) -> No
     let mut view = NodeView::new(Body::Ring, role);
     let Some(token) = worker.token else {
         if detail == Detail::Full {
-            view.items.push(Item::Fact("lease-holder", name(worker.holder, "phrase-unknown")));
-            view.items.push(Item::Fact("lease-rejected", worker.rejected.to_string()));
+            view.items.push(Item::fact("lease-holder", name(worker.holder, "phrase-unknown")));
+            view.items.push(Item::fact("lease-rejected", worker.rejected.to_string()));
         }
         return view;
     };
@@ -48,13 +48,9 @@ pub(super) fn worker(worker: &Worker, status: &NodeStatus, detail: Detail) -> No
     view.hue = token as u32;
     if detail >= Detail::Card {
         view.caption = localized("phrase-token", &[("token", &token)]);
-        view.items.push(Item::Timer(
-            "lease-left",
-            worker.lease_expiry.saturating_sub(now),
-            worker.config.ttl,
-        ));
-        view.items.push(Item::Fact("lease-token", token.to_string()));
-        view.items.push(Item::Fact("lease-jobs", worker.jobs.len().to_string()));
+        view.items.push(Item::Timer { label: "lease-left", remaining: worker.lease_expiry.saturating_sub(now), total: worker.config.ttl });
+        view.items.push(Item::fact("lease-token", token.to_string()));
+        view.items.push(Item::fact("lease-jobs", worker.jobs.len().to_string()));
         view.items.push(Item::TimelineInterval(TimelineInterval {
             style: IntervalStyle::Lease,
             text: Text::new("lease-with-token").with("token", token),
@@ -64,8 +60,8 @@ pub(super) fn worker(worker: &Worker, status: &NodeStatus, detail: Detail) -> No
         }));
     }
     if detail == Detail::Full {
-        view.items.push(Item::Interval("lease", worker.lease_start, worker.lease_expiry));
-        view.items.push(Item::Fact("lease-rejected", worker.rejected.to_string()));
+        view.items.push(Item::Interval { label: "lease", start: worker.lease_start, end: worker.lease_expiry });
+        view.items.push(Item::fact("lease-rejected", worker.rejected.to_string()));
     }
     view
 }
@@ -75,8 +71,8 @@ pub(super) fn lock(lock: &Lock, status: &NodeStatus, detail: Detail) -> NodeView
     // The holder comes from replaying the decided log, so only a running server knows it.
     if detail >= Detail::Card && status.up {
         let holder = name(lock.holder.map(|(node, _)| node), "phrase-nobody");
-        view.items.insert(0, Item::Fact("lease-holder", holder));
-        view.items.insert(1, Item::Fact("lease-token", lock.token.to_string()));
+        view.items.insert(0, Item::fact("lease-holder", holder));
+        view.items.insert(1, Item::fact("lease-token", lock.token.to_string()));
     }
     view
 }
@@ -89,17 +85,17 @@ pub(super) fn store(store: &Store, status: &NodeStatus, detail: Detail) -> NodeV
     }
     view.caption = localized("phrase-token", &[("token", &store.state.token)]);
     if status.up {
-        view.items.push(Item::Fact("lease-fenced-count", store.fenced.to_string()));
-        view.items.push(Item::Fact("lease-stale-count", store.stale.to_string()));
+        view.items.push(Item::fact("lease-fenced-count", store.fenced.to_string()));
+        view.items.push(Item::fact("lease-stale-count", store.stale.to_string()));
     }
     if detail == Detail::Full {
         if status.up {
-            view.items.push(Item::Fact("lease-writes", store.accepted.0.to_string()));
+            view.items.push(Item::fact("lease-writes", store.accepted.0.to_string()));
             view.items.extend(refused_writes_fact(store.refused()));
         }
         let values = store.state.document.values.iter();
-        let rows = values.map(|(key, value)| (names::format_key(*key), names::format_value(*value), 0));
-        view.items.push(Item::Table("values", rows.collect()));
+        let rows = values.map(|(key, value)| TableRow { name: names::format_key(*key), value: names::format_value(*value), hue: 0 });
+        view.items.push(Item::Table { label: "values", rows: rows.collect() });
     }
     view
 }
@@ -113,14 +109,10 @@ pub(super) fn cluster(nodes: &[(usize, &Node)], up: &[bool]) -> ClusterView {
                 if up[*index]
                     && let Some(token) = worker.token
                 {
-                    view.bands.push((
-                        "holders",
-                        localized(
+                    view.bands.push(LaneBand { lane: "holders", label: localized(
                             "phrase-node-token",
                             &[("node", &format_args!("n{}", index + 1)), ("token", &token)],
-                        ),
-                        token as u32,
-                    ));
+                        ), hue: token as u32 });
                 }
             }
             Node::Lock(lock) => last_token = last_token.max(lock.token),

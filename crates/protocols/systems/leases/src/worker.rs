@@ -75,7 +75,7 @@ impl Worker {
             awaiting_store: Map::new(),
             jobs: Map::new(),
             rejected: 0,
-            given_up: DisplayOnly(None),
+            given_up: DisplayOnly::new(None),
         }
     }
 
@@ -180,7 +180,7 @@ impl Worker {
 
     fn give_up_lease(&mut self, ctx: &mut Ctx<'_, Node>) {
         if let Some(token) = self.token.take() {
-            self.given_up.0 = Some((token, ctx.elapsed()));
+            *self.given_up = Some((token, ctx.elapsed()));
             ctx.notable(|| Text::new("lease-lost").with("token", token));
         }
         self.lease_request = None;
@@ -294,7 +294,7 @@ impl Role<Node> for Worker {
     fn receive(&mut self, from: NodeId, message: Envelope<Lease>, ctx: &mut Ctx<'_, Node>) {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(message) => self.handle_message(from, message, ctx),
         }
     }

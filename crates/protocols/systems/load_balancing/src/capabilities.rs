@@ -50,7 +50,7 @@ const BACKEND_PARAMS: &[&str] = &[
     "database_workers",
 ];
 
-const NO_HEDGING: Condition = Is("hedge", "off");
+const NO_HEDGING: Condition = Is { setting: "hedge", values: "off" };
 const NO_HEALTH_CHECKS: Condition = AllOff("check_interval max_fails outlier_errors outlier_success");
 const ONLY_READS: Condition = Because("design-ignored-only-reads", Fact::OnlyReads);
 const ONLY_WRITES: Condition = Because("design-ignored-only-writes", Fact::OnlyWrites);
@@ -85,13 +85,13 @@ const IGNORED_PARAMS: &[Rule] = &[
     ("retry_on retry_elsewhere retry_once retry_backoff retry_pause retry_open retry_budget", Off("retries")),
     ("retry_pick redispatch_every", Off("retries")),
     ("retry_pick redispatch_every", Off("retry_elsewhere")),
-    ("redispatch_every", Is("retry_pick", "untried any")),
+    ("redispatch_every", Is { setting: "retry_pick", values: "untried any" }),
     ("retry_refused retry_connect_timeout retry_reset retry_response_timeout", Off("retries")),
     ("retry_refused retry_connect_timeout", Off("connect_timeout")),
-    ("retry_reset retry_response_timeout", Is("retry_on", "connect")),
+    ("retry_reset retry_response_timeout", Is { setting: "retry_on", values: "connect" }),
     ("non_idempotent retry_non_idempotent", Both(&Off("retries"), &NO_HEDGING)),
-    ("non_idempotent retry_non_idempotent", Both(&Is("retry_on", "connect"), &NO_HEDGING)),
-    ("non_idempotent", Is("retry_non_idempotent", "true")),
+    ("non_idempotent retry_non_idempotent", Both(&Is { setting: "retry_on", values: "connect" }, &NO_HEDGING)),
+    ("non_idempotent", Is { setting: "retry_non_idempotent", values: "true" }),
     // Writes and compensations are never idempotent, and `non_idempotent` is the share of reads that are not either.
     ("retry_non_idempotent", Both(&ONLY_READS, &Off("non_idempotent"))),
     ("non_idempotent", ONLY_WRITES),
@@ -99,9 +99,9 @@ const IGNORED_PARAMS: &[Rule] = &[
     ("queue_max queue_timeout preserve_affinity", Off("maxconn")),
     (
         "preserve_affinity redispatch_every",
-        Both(&Is("sticky", "off"), &Because("design-ignored-algorithm", Fact::Not(&HASHING))),
+        Both(&Is { setting: "sticky", values: "off" }, &Because("design-ignored-algorithm", Fact::Not(&HASHING))),
     ),
     ("view_sync", Because("design-ignored-algorithm", Fact::Not(&WITH_LOAD_COUNTS))),
     ("spread front_check", Off("routers")),
-    ("view_sync spread", Is("balancers", "1")),
+    ("view_sync spread", Is { setting: "balancers", values: "1" }),
 ];

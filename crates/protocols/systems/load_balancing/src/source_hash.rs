@@ -27,7 +27,7 @@ pub(crate) static ALGORITHM: Algorithm = Algorithm {
 
 parameters! {
     pub(crate) struct Config {
-        hash_on: HashOn = choice(&[("client", ""), ("key", "")]),
+        hash_on: HashOn = choice(&["client", "key"]),
     }
 }
 

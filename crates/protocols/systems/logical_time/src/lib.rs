@@ -17,7 +17,7 @@ mod watch;
 use netsplit_parts::declare::{concat_kinds, duration, real};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::process::{self, Host, LINK_KINDS, invariant, promise};
-use netsplit_parts::record::{Algorithm, Hues, Setup, Start, System};
+use netsplit_parts::record::{ServerCount, Algorithm, Hues, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::Cluster;
 use netsplit_sim::declare::Value;
@@ -48,7 +48,7 @@ static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 static LOGICAL_TIME: Algorithm = Algorithm {
     id: "logical_time",
-    nodes: (3, clock::MAX_NODES as u32, 3),
+    nodes: ServerCount { min: 3, max: clock::MAX_NODES as u32, default: 3 },
     params: Config::TABLE,
     messages: &concat_kinds::<{ LINK_KINDS.len() + Payload::KINDS.len() }>(&[LINK_KINDS, Payload::KINDS]),
     hues: Hues::Shards,

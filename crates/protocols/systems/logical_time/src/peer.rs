@@ -50,7 +50,7 @@ impl Peer {
             event_count: 0,
             clocks: Clocks::default(),
             vector_sum: DisplayOnly::default(),
-            timestamps: DisplayOnly(config.timestamps),
+            timestamps: DisplayOnly::new(config.timestamps),
         }
     }
 
@@ -58,7 +58,7 @@ impl Peer {
         self.clocks.tick(self.me);
         let id = EventId { node: self.me, index: self.event_count };
         self.event_count += 1;
-        for (sum, entry) in self.vector_sum.0.iter_mut().zip(self.clocks.vector.0) {
+        for (sum, entry) in self.vector_sum.iter_mut().zip(self.clocks.vector.0) {
             *sum += u64::from(entry);
         }
         outbox.record(Event { id, kind, clocks: self.clocks, node_count: self.node_count });

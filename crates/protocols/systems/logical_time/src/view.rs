@@ -21,7 +21,7 @@ pub(crate) fn metrics(hosts: &[Host<Peer>]) -> Metrics {
     let peers = || hosts.iter().map(Host::process);
     let events: u64 = peers().map(|peer| u64::from(peer.event_count)).sum();
     // The entries of a vector add up to the size of the event's past, including the event itself.
-    let ordered_pairs: u64 = peers().flat_map(|peer| peer.vector_sum.0).sum();
+    let ordered_pairs: u64 = peers().flat_map(|peer| *peer.vector_sum).sum();
     Metrics {
         stamped_events: events as f64,
         sends: hosts.iter().map(Host::sent_count).sum::<u64>() as f64,
@@ -33,8 +33,8 @@ pub(crate) fn observe(peer: &Peer, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-server");
     if detail != Detail::Dot {
         view.caption = peer.clocks.vector.format(peer.node_count);
-        view.items.push(Item::Fact("logical-time-lamport", peer.clocks.lamport.to_string()));
-        view.items.push(Item::Fact("logical-time-vector", view.caption.clone()));
+        view.items.push(Item::fact("logical-time-lamport", peer.clocks.lamport.to_string()));
+        view.items.push(Item::fact("logical-time-vector", view.caption.clone()));
     }
     view
 }

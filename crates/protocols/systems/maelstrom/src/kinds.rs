@@ -20,6 +20,8 @@ const SERVICE_TYPES: [&str; 4] = ["read", "write", "cas", "ts"];
 /// With their replies and the built-in types, these still fit in a `u8`.
 const MAX_PROGRAM_TYPES: usize = 100;
 const MAX_TYPE_CHARS: usize = 32;
+/// Maelstrom's protocol lets a program declare nothing about a type of message, so only its name can mark a heartbeat.
+const HEARTBEAT_WORDS: [&str; 6] = ["heartbeat", "gossip", "ping", "pong", "keep-alive", "beacon"];
 
 /// Colors, with the shapes of a request and its reply.
 const STYLES: [(Role, Shape, Shape); 8] = [
@@ -83,6 +85,12 @@ impl Kinds {
     }
 }
 
+fn to_kind(label: String, role: Role, shape: Shape) -> MessageKind {
+    let lowercase = label.to_ascii_lowercase();
+    let is_heartbeat = HEARTBEAT_WORDS.iter().any(|word| lowercase.contains(word));
+    MessageKind { label: label.leak(), role, shape, is_heartbeat }
+}
+
 /// Returns a static copy of `base` with these kinds. Each distinct table is allocated once, and takes a few
 /// kilobytes for the rest of the process.
 fn intern(base: &'static Algorithm, table: Vec<(String, Role, Shape)>) -> &'static Algorithm {
@@ -96,7 +104,7 @@ fn intern(base: &'static Algorithm, table: Vec<(String, Role, Shape)>) -> &'stat
         return record;
     }
     let kinds =
-        table.into_iter().map(|(label, role, shape)| MessageKind { label: label.leak(), role, shape });
+        table.into_iter().map(|(label, role, shape)| to_kind(label, role, shape));
     let record = Box::leak(Box::new(Algorithm { messages: kinds.collect::<Vec<_>>().leak(), ..*base }));
     records.push(record);
     record

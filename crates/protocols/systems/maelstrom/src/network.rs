@@ -6,7 +6,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::core::Core;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::network::{DirectedLink, Network, Profile, Transport};
 
 use crate::directory::Directory;
 
@@ -20,9 +20,9 @@ pub(crate) fn with_reliable_links(mut network: Network, directory: &Directory) -
     for from in directory.nodes() {
         for to in directory.nodes() {
             if directory.is_client(from) != directory.is_client(to) {
-                network.by_link.insert((from.0, to.0), client_link);
+                network.by_link.insert(DirectedLink { from: from.0, to: to.0 }, client_link);
             } else if directory.is_service(from) || directory.is_service(to) {
-                network.by_link.insert((from.0, to.0), service_link);
+                network.by_link.insert(DirectedLink { from: from.0, to: to.0 }, service_link);
             }
         }
     }
@@ -47,7 +47,7 @@ pub(crate) fn confine(fault: Fault, directory: &Directory, core: &Core) -> Vec<F
                 | FaultKind::Flap(_)
                 | FaultKind::Loss(_)
                 | FaultKind::Duplicate(_)
-                | FaultKind::Reorder(..)
+                | FaultKind::Reorder { .. }
                 | FaultKind::Latency(_)
                 | FaultKind::Bandwidth(_)
         );

@@ -4,7 +4,7 @@ use netsplit_interpreter::Program;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::declare::total;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
-use netsplit_parts::record::{Algorithm, Invariant, Pattern, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, Invariant, Pattern, Uses};
 use netsplit_sim::declare::{NodeRole, Param};
 use netsplit_sim::network::Transport;
 
@@ -64,9 +64,9 @@ const fn record<const INDEX: usize>() -> Algorithm {
     Algorithm {
         id: workload.algorithm_id(),
         pattern: &CODE,
-        message_prefix: "code",
+        message_prefix: Some("code"),
         semantics: SEMANTICS,
-        nodes: (1, MAX_NODES, DEFAULT_NODES),
+        nodes: ServerCount { min: 1, max: MAX_NODES, default: DEFAULT_NODES },
         params: if matches!(workload, Workload::Broadcast) { BROADCAST_PARAMS } else { workload.params() },
         roles: ROLES,
         operations: workload.objects(),

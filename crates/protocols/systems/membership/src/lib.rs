@@ -43,7 +43,7 @@ use netsplit_parts::declare::{count, duration, real, switch};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{
+use netsplit_parts::record::{ServerCount, ProductName, 
     Algorithm, EVENTUAL_CONSISTENCY, Invariant, LEADER_ELECTION, Preset, PresetValue, Setup, Start, System,
     Uses,
 };
@@ -65,16 +65,16 @@ pub static MEMBERSHIP: Algorithm = Algorithm {
     id: "membership",
     pattern: EVENTUAL_CONSISTENCY,
     other_patterns: &[LEADER_ELECTION],
-    nodes: (2, 500, 8),
+    nodes: ServerCount { min: 2, max: 500, default: 8 },
     params: Config::TABLE,
     aliases: aliases::ALIASES,
-    products: &[("memberlist", "memberlist"), ("akka", "akka")],
+    products: &[ProductName { name: "memberlist", preset: Some("memberlist") }, ProductName { name: "akka", preset: Some("akka") }],
     presets: PRESETS,
     roles: &[NodeRole { id: "member", prefix: "n", tier: 1, client: false }],
     operations: &[Object::WORK],
     messages: Gossip::KINDS,
     series: view::Measured::SERIES,
-    lanes: &[("opinions", "")],
+    lanes: &["opinions"],
     transport: Transport::Datagram,
     uses: |_| Uses { clients: false, keys: false, work: true, disk: false, clock: false },
     start: Start {

@@ -92,7 +92,7 @@ pub struct Member {
     pub(super) sent: u64,
     /// The start of the next period (local elapsed time, ns).
     pub(super) next_period_at: Nanos,
-    /// The length of the current period (ns).
+    /// The length of the current period.
     pub(super) period_length: Nanos,
     /// The time of the member's last event (local elapsed time, ns).
     pub(super) now: Nanos,
@@ -301,7 +301,7 @@ impl Member {
                 self.mark(probe.target, state, ctx);
             }
         }
-        self.helpers.0.clear();
+        self.helpers.clear();
         self.sequence += 1;
         let sequence = self.sequence;
         if let Some(target) = self.next_target(ctx) {
@@ -337,7 +337,7 @@ impl Member {
             }
             let random = ctx.draw(HELPER, draw::join(sequence, u64::from(attempt)));
             let helper = candidates.swap_remove(draw::below(random, candidates.len() as u32) as usize);
-            self.helpers.0.push(helper);
+            self.helpers.push(helper);
             let updates = self.piggyback(helper);
             self.send_to(helper, Gossip::PingReq(sequence, probe.target, updates), ctx);
             if let Some(probe) = &mut self.probe {

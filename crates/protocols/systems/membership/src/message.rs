@@ -43,16 +43,16 @@ pub type Piggyback = Arc<[Update]>;
 messages! {
     pub enum Gossip {
         /// A probe, with its sequence number.
-        Ping(u64, Piggyback): Append HollowSquare,
+        Ping(u64, Piggyback): Append HollowSquare (heartbeat),
         /// The reply to the ping with this sequence number.
         Ack(u64, Piggyback): Append TickSquare,
         /// Asks the recipient to ping a member and relay its ack: `(sequence number, member, updates)`.
-        PingReq(u64, u32, Piggyback): VoteRequest Diamond "Ping request",
+        PingReq(u64, u32, Piggyback): VoteRequest Diamond "Ping request" (heartbeat),
         /// Reports that an indirect ping got no ack, which shows the requester that it can still receive
         /// (Lifeguard).
         Nack(u64): Vote HollowTriangle,
         /// A heartbeat, sent to every member.
-        Heartbeat: Append HollowSquare,
+        Heartbeat: Append HollowSquare (heartbeat),
         /// The sender's full state for a push/pull exchange, and whether it wants the recipient's in return.
         Members(Piggyback, bool): Gossip Hexagon,
     }

@@ -1,7 +1,7 @@
 //! Node views, and metrics that compare the members' views with the true state.
 
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, localized};
+use netsplit_sim::view::{NodeBadge, PeerState, LaneBand, Body, ClusterView, Detail, Item, NodeView, localized};
 
 use super::member::{Member, Opinion};
 use super::message::State;
@@ -71,16 +71,16 @@ pub(super) fn member(member: &Member, me: u32, status: &NodeStatus, detail: Deta
         (suspect, _) => localized("phrase-suspects", &[("number", &suspect)]),
     };
     let (next, period) = (member.next_period_at, member.period_length);
-    view.items.push(Item::Timer("membership-next", next.saturating_sub(status.elapsed), period));
+    view.items.push(Item::Timer { label: "membership-next", remaining: next.saturating_sub(status.elapsed), total: period });
     view.items
-        .push(Item::Fact("membership-incarnation", member.opinions[me as usize].incarnation.to_string()));
-    view.items.push(Item::Fact("membership-news", member.broadcasts.len().to_string()));
+        .push(Item::fact("membership-incarnation", member.opinions[me as usize].incarnation.to_string()));
+    view.items.push(Item::fact("membership-news", member.broadcasts.len().to_string()));
     if detail == Detail::Full {
-        view.items.push(Item::Fact("membership-patience", format!("{}×", member.health.factor())));
+        view.items.push(Item::fact("membership-patience", format!("{}×", member.health.factor())));
         let row = |(peer, opinion): (u32, &Opinion)| {
-            (peer, opinion_label(opinion, member.phi(peer, status.elapsed)), hue(opinion.state))
+            PeerState { node: peer, state: opinion_label(opinion, member.phi(peer, status.elapsed)), hue: hue(opinion.state) }
         };
-        view.items.push(Item::Matrix("membership-opinions", others().map(row).collect()));
+        view.items.push(Item::Matrix { label: "membership-opinions", peers: others().map(row).collect() });
     }
     view
 }
@@ -109,12 +109,12 @@ pub(super) fn overview(nodes: &[Member], up: &[bool]) -> ClusterView {
         _ => ("phrase-accurate-views", 3),
     };
     ClusterView {
-        bands: vec![("opinions", localized(label, &[]), hue)],
+        bands: vec![LaneBand { lane: "opinions", label: localized(label, &[]), hue }],
         values: measured.values(),
         badges: (0..)
             .zip(&worst)
             .filter(|(peer, state)| up[*peer as usize] && **state == State::Dead)
-            .map(|(peer, _)| (peer, "left_out"))
+            .map(|(peer, _)| NodeBadge { node: peer, id: "left_out" })
             .collect(),
         ..ClusterView::default()
     }

@@ -28,7 +28,7 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
         if !up[me] {
             return None;
         }
-        if !self.stability.check_stable(nodes.len(), up, (me, member.now), member.max_detection_time()) {
+        if !self.stability.check_stable(nodes.len(), up, me, member.now, member.max_detection_time()) {
             self.reported.clear();
             return None;
         }

@@ -2,7 +2,7 @@
 
 use netsplit_parts::capabilities::ignored::Condition::{Because, Is, Off};
 use netsplit_parts::capabilities::ignored::{Fact, NO_READS, NO_WRITES, Rule};
-use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
+use netsplit_parts::capabilities::{KeyPrefix, Capabilities, PartRules, Vocabulary};
 use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
@@ -12,7 +12,7 @@ pub(crate) static CAPABILITIES: Capabilities = Capabilities {
     is_product: true,
     narrator: Some(narrator_on_demand!(NARRATOR)),
     key_settings: "shard_key balancer write_concern read_concern read_preference journaled",
-    key_prefixes: &[("mongodb_sharded", "user")],
+    key_prefixes: &[KeyPrefix { algorithm: "mongodb_sharded", prefix: "user" }],
     as_part: &PartRules { ignored: IGNORED_PARAMS, ..PartRules::DEFAULT },
     ..Capabilities::DEFAULT
 };
@@ -43,6 +43,6 @@ const IGNORED_PARAMS: &[Rule] = &[
     ("write_concern journaled wtimeout same range document", NO_WRITES),
     ("priority", Because("design-ignored-same-for-all", Fact::IsOn("priority"))),
     ("rising", Because("design-ignored-own-keys", Fact::Always)),
-    ("same", Is("shard_key", "hashed")),
+    ("same", Is { setting: "shard_key", values: "hashed" }),
     ("round range orphans", Off("balancer")),
 ];

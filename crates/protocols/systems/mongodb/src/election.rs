@@ -66,7 +66,7 @@ impl Server {
         if self.state == State::Secondary && self.member_config().electable() {
             let due = ctx.elapsed() + self.config.election + self.election_offset(ctx);
             self.election_timeout.set(due, Timer::Election, ctx);
-            self.election_timeout_start.0 = ctx.elapsed();
+            *self.election_timeout_start = ctx.elapsed();
         } else {
             self.election_timeout.clear();
         }

@@ -28,7 +28,7 @@ pub(crate) struct Peer {
     /// Its last applied entry, according to heartbeats or position updates.
     pub applied: OpTime,
     pub durable: OpTime,
-    /// The moving average of the round-trip time (ns).
+    /// The moving average of the round-trip time.
     pub ping: Nanos,
     /// The number of heartbeats that it has answered.
     pub pings: u32,

@@ -50,7 +50,7 @@ mod watch;
 use std::sync::Arc;
 
 use netsplit_sim::Cluster;
-use netsplit_sim::core::NodeMeta;
+use netsplit_sim::core::{KeepaliveTimeout, NodeMeta};
 use netsplit_sim::declare::ActionKind;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -114,7 +114,7 @@ pub static MONGODB: Algorithm = Algorithm {
     operations: &[Object::CAS_REGISTERS],
     messages: &concat_kinds::<{ REQUESTS.len() + Mongo::KINDS.len() }>(&[REQUESTS, Mongo::KINDS]),
     series: view::Measured::SERIES,
-    lanes: &[("primaries", "")],
+    lanes: &["primaries"],
     actions: &[ActionKind::on_system("step_down"), ActionKind::on_server("step_up"), RESYNC, INITIATE],
     promises: params::promises,
     invariants: &[Invariant::equivalent_to("reads_stay", "reads_stay").needs(Needs::Read)],
@@ -153,7 +153,7 @@ fn members(setup: &Setup) -> Vec<(NodeMeta, Server)> {
         let mut meta = setup.meta(name, 0);
         (meta.workers, meta.sync_time) = (1, config.sync.clone());
         // A connection times out together with its heartbeat.
-        meta.keepalive_timeouts = vec![(0, config.silence)];
+        meta.keepalive_timeouts = vec![KeepaliveTimeout { peer_role: 0, timeout: config.silence }];
         let mut server = Server::new(node, Arc::new(config), Arc::clone(&set));
         server.preferred = Preferred::of(&setup.settings);
         (meta, server)

@@ -108,9 +108,9 @@ messages! {
     #[derive(PartialEq, Eq, Hash)]
     pub enum Mongo {
         /// Asks whether a member is up, and for its state.
-        Heartbeat(HeartbeatRequest): Gossip HollowSquare "replSetHeartbeat",
+        Heartbeat(HeartbeatRequest): Gossip HollowSquare "replSetHeartbeat" (heartbeat),
         /// A heartbeat response.
-        HeartbeatResponse(HeartbeatResponse): Gossip TickSquare "Heartbeat reply",
+        HeartbeatResponse(HeartbeatResponse): Gossip TickSquare "Heartbeat reply" (heartbeat),
         /// A candidate requests a vote.
         RequestVotes(VoteRequest): VoteRequest Diamond "replSetRequestVotes",
         /// The vote is granted.
@@ -126,11 +126,11 @@ messages! {
         /// Opens a cursor on the oplog at this entry.
         Find(u32, OpTime): Append HollowSquare "find (oplog)",
         /// Starts an exhaust cursor, on which the source sends batches without further requests.
-        GetMore(u32): Append HollowSquare "getMore",
+        GetMore(u32): Append HollowSquare "getMore" (heartbeat),
         /// A batch of oplog entries.
         OplogBatch(Batch): Append Square "Oplog entries",
         /// An empty batch, which carries a new commit point or acts as a keepalive.
-        EmptyBatch(Batch): Append HollowSquare "Empty batch",
+        EmptyBatch(Batch): Append HollowSquare "Empty batch" (heartbeat),
         /// The cursor was closed.
         CursorClosed(u32): Append HollowTriangle "Cursor closed",
         /// `(request number, term, positions)`: the progress of the sender and of the members that it knows about.

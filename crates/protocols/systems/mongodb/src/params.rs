@@ -17,16 +17,16 @@ parameters! {
         write_concern: WriteConcern = WriteConcern::OPTION.in_group("concerns"),
         /// `j`: whether a numeric write concern counts only members that have journaled the write.
         journaled: bool = switch(false).in_group("concerns"),
-        /// `wtimeout` (ns); 0 for none.
+        /// `wtimeout`; 0 for none.
         wtimeout: Nanos = duration(0, 0, 3600 * SECOND).in_group("concerns"),
         read_concern: ReadConcern = ReadConcern::OPTION.in_group("concerns"),
         /// The read preference. The two that fall back need no secondary, and appear here as `Primary`.
         read_preference: Preference = READ_PREFERENCE.in_group("concerns"),
-        /// settings.electionTimeoutMillis (ns).
+        /// settings.electionTimeoutMillis.
         election: Nanos = duration(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).in_group("elections"),
-        /// settings.heartbeatIntervalMillis (ns).
+        /// settings.heartbeatIntervalMillis.
         heartbeat: Nanos = duration(2 * SECOND, MILLISECOND, 3600 * SECOND).in_group("elections"),
-        /// settings.heartbeatTimeoutSecs (ns).
+        /// settings.heartbeatTimeoutSecs.
         silence: Nanos = duration(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).in_group("elections"),
         /// `settings.catchUpTimeoutMillis`: unlimited if true, and 0 if false.
         catch_up: bool = switch(true).in_group("elections"),
@@ -39,7 +39,7 @@ parameters! {
         oplog: u64 = count(1_000_000, 10, 1_000_000_000).in_group("oplog"),
         /// writeConcernMajorityJournalDefault.
         majority_journals: bool = switch(true).in_group("oplog"),
-        /// `storage.journal.commitIntervalMs` (ns).
+        /// `storage.journal.commitIntervalMs`.
         journal: Nanos = duration(100 * MILLISECOND, MILLISECOND, 500 * MILLISECOND).in_group("machine"),
         sync: Distribution = SYNC_TIME.in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
@@ -113,11 +113,11 @@ impl Preferred {
 
 /// The options of both [`Preference`] and [`Preferred`].
 const READ_PREFERENCE: Parameter<Preference> = choice(&[
-    ("primary", ""),
-    ("secondary", ""),
-    ("nearest", ""),
-    ("primary_preferred", ""),
-    ("secondary_preferred", ""),
+    "primary",
+    "secondary",
+    "nearest",
+    "primary_preferred",
+    "secondary_preferred",
 ]);
 
 choices! {

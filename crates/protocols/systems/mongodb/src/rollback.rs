@@ -113,7 +113,7 @@ impl Server {
             });
         }
         self.rolled_back += last - common.at;
-        self.last_rollback.0 = Some(Rollback { at: ctx.elapsed(), positions: common.at..last });
+        *self.last_rollback = Some(Rollback { at: ctx.elapsed(), positions: common.at..last });
         self.oplog.truncate_after(common.at);
         self.rollback_id += 1;
         self.journal_buffer.push(Write::RollBack(common.at));

@@ -1,6 +1,6 @@
 //! Client requests: writes with their write concern, and reads with their read concern.
 
-use netsplit_sim::history::{Cause, Function};
+use netsplit_sim::history::{Conditional, Cause, Function};
 use netsplit_sim::time::{Nanos, SECOND};
 
 use super::message::State;
@@ -88,7 +88,7 @@ impl Server {
             // A retried write is not executed again, but its reply still waits for the write concern.
             Some(answer) => answer,
             // An update that matches no document writes no oplog entry.
-            None if operation.function == Function::Cas && !matches_expected() => Some(0),
+            None if operation.function == Function::Cas && !matches_expected() => Conditional::DECLINED,
             None => {
                 self.append_as_primary(Op::Write(request.client, operation), ctx);
                 (operation.function == Function::Cas).then_some(1)

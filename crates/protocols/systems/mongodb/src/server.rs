@@ -194,7 +194,7 @@ impl Server {
             journal_flush: Deadline::default(),
             primary: None,
             election_timeout: Deadline::default(),
-            election_timeout_start: DisplayOnly(0),
+            election_timeout_start: DisplayOnly::new(0),
             election_draws: 0,
             liveness_check: Deadline::default(),
             takeover: Deadline::default(),
@@ -216,7 +216,7 @@ impl Server {
             cursors: Vec::new(),
             fetcher: Fetcher::default(),
             reporter: Reporter::default(),
-            last_rollback: DisplayOnly(None),
+            last_rollback: DisplayOnly::new(None),
             commit_before_crash: DisplayOnly::default(),
         }
     }
@@ -400,7 +400,7 @@ impl Node for Server {
     }
 
     fn keep_display_state(&mut self, crashed: Self) {
-        self.commit_before_crash.0 = crashed.committed.max(crashed.commit_before_crash.0);
+        *self.commit_before_crash = crashed.committed.max(*crashed.commit_before_crash);
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
@@ -426,7 +426,7 @@ impl Node for Server {
     fn receive(&mut self, from: NodeId, message: Envelope<Mongo>, ctx: &mut Ctx<'_, Self>) {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(message) => self.handle_message(from, message, ctx),
         }
         self.finish_event(ctx);

@@ -2,7 +2,7 @@
 
 use netsplit_sim::history::Function;
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
+use netsplit_sim::view::{LaneBand, PeerState, TableRow, Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
 
 use super::message::State;
 use super::operator;
@@ -84,7 +84,7 @@ pub(super) fn member(server: &Server, status: &NodeStatus, detail: Detail) -> No
         && server.state == State::Secondary
         && let Some(due) = server.election_timeout.due()
     {
-        view.items.push(Item::Timer("election", due.saturating_sub(status.elapsed), server.config.election));
+        view.items.push(Item::Timer { label: "election", remaining: due.saturating_sub(status.elapsed), total: server.config.election });
     }
     if server.arbiter() {
         return view;
@@ -97,25 +97,25 @@ pub(super) fn member(server: &Server, status: &NodeStatus, detail: Detail) -> No
         hue: entry.term as u32,
         solid: at <= committed,
     });
-    view.items.push(Item::Cells("mongodb-oplog", cells.collect()));
+    view.items.push(Item::Cells { label: "mongodb-oplog", cells: cells.collect() });
     // The commit point is not persisted, so a member that is down has none.
     if status.up {
-        view.items.push(Item::Fact(
+        view.items.push(Item::fact(
             "mongodb-committed",
             localized("phrase-part-of-total", &[("part", &committed), ("total", &last)]),
         ));
-        view.items.push(Item::Fact(
+        view.items.push(Item::fact(
             "mongodb-durable",
             localized("phrase-part-of-total", &[("part", &server.durable.at), ("total", &last)]),
         ));
     } else {
-        view.items.push(Item::Fact("mongodb-durable", last.to_string()));
+        view.items.push(Item::fact("mongodb-durable", last.to_string()));
     }
     if detail == Detail::Full {
         add_details(server, status, &mut view);
         let rows =
-            recent_entries().map(|(at, entry)| (at.to_string(), describe_entry(entry), entry.term as u32));
-        view.items.push(Item::Table("mongodb-oplog", rows.collect()));
+            recent_entries().map(|(at, entry)| TableRow { name: at.to_string(), value: describe_entry(entry), hue: entry.term as u32 });
+        view.items.push(Item::Table { label: "mongodb-oplog", rows: rows.collect() });
     }
     view
 }
@@ -124,9 +124,9 @@ fn add_details(server: &Server, status: &NodeStatus, view: &mut NodeView) {
     if status.up {
         let source =
             server.fetcher.source.map_or_else(|| localized("phrase-nobody", &[]), super::member_name);
-        view.items.push(Item::Fact("mongodb-source", source));
-        view.items.push(Item::Fact("mongodb-waiting", server.waiters.len().to_string()));
-        view.items.push(Item::Fact("mongodb-lost", server.lost_writes.to_string()));
+        view.items.push(Item::fact("mongodb-source", source));
+        view.items.push(Item::fact("mongodb-waiting", server.waiters.len().to_string()));
+        view.items.push(Item::fact("mongodb-lost", server.lost_writes.to_string()));
         let rows = server.peers.iter().map(|peer| {
             let description = match peer.state {
                 _ if !peer.up => localized("phrase-not-reachable", &[]),
@@ -136,21 +136,21 @@ fn add_details(server: &Server, status: &NodeStatus, view: &mut NodeView) {
                     &[("applied", &peer.applied.at), ("durable", &peer.durable.at)],
                 ),
             };
-            (peer.node.0, description, 0)
+            PeerState { node: peer.node.0, state: description, hue: 0 }
         });
-        view.items.push(Item::Matrix("mongodb-members", rows.collect()));
+        view.items.push(Item::Matrix { label: "mongodb-members", peers: rows.collect() });
     }
-    view.items.push(Item::Fact("mongodb-rollbacks", server.rollback_id.to_string()));
+    view.items.push(Item::fact("mongodb-rollbacks", server.rollback_id.to_string()));
     let documents = || server.newest.iter().take_while(|(key, _)| *key < FIRST_METADATA_KEY);
-    let rows = documents().map(|(key, value)| (names::format_key(key), names::format_value(value), 0));
-    view.items.push(Item::Table("values", rows.collect()));
+    let rows = documents().map(|(key, value)| TableRow { name: names::format_key(key), value: names::format_value(value), hue: 0 });
+    view.items.push(Item::Table { label: "values", rows: rows.collect() });
     let uncommitted = documents().filter(|(key, value)| status.up && server.stable.get(*key) != Some(*value));
     let committed_value =
         |key| server.stable.get(key).map_or_else(|| localized("phrase-nothing", &[]), names::format_value);
     let rows: Vec<_> =
-        uncommitted.map(|(key, _)| (names::format_key(key), committed_value(key), 0)).collect();
+        uncommitted.map(|(key, _)| TableRow { name: names::format_key(key), value: committed_value(key), hue: 0 }).collect();
     if !rows.is_empty() {
-        view.items.push(Item::Table("mongodb-majority", rows));
+        view.items.push(Item::Table { label: "mongodb-majority", rows });
     }
 }
 
@@ -170,7 +170,7 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
                 "phrase-node-term",
                 &[("node", &format_args!("n{}", index + 1)), ("term", &server.term)],
             );
-            view.bands.push(("primaries", label, server.term as u32));
+            view.bands.push(LaneBand { lane: "primaries", label, hue: server.term as u32 });
             measured.uncommitted = (server.oplog.last().at - server.stable_at) as f64;
         }
         if !server.arbiter() {

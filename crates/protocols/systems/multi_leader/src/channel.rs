@@ -68,7 +68,7 @@ impl Channels {
     /// When the wait for the next connection attempt to a source began, if there is such a wait (elapsed ns).
     pub(crate) fn reconnecting_since(&self, site: u32) -> Option<Nanos> {
         let source = self.sources.get(&site)?;
-        (source.is_reconnect_pending && source.failed_attempts > 0).then_some(source.reconnect_scheduled_at.0)
+        (source.is_reconnect_pending && source.failed_attempts > 0).then_some(*source.reconnect_scheduled_at)
     }
 
     /// Records a message from a source. `is_contiguous` is false if a lost connection left a gap before it. Returns
@@ -147,7 +147,7 @@ impl Site {
             self.connect(peer.0, ctx);
         } else if !source.is_reconnect_pending {
             source.is_reconnect_pending = true;
-            source.reconnect_scheduled_at.0 = ctx.elapsed();
+            *source.reconnect_scheduled_at = ctx.elapsed();
             ctx.set_timer(self.config.again, Timer::Connect(peer.0));
         }
     }

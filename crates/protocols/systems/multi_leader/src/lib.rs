@@ -48,7 +48,7 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{
+use netsplit_parts::record::{ServerCount, FormerMessage, 
     Algorithm, EVENTUAL_CONSISTENCY, Invariant, Leader, Needs, Preset, PresetValue, Setup, Start, System,
     Uses,
 };
@@ -69,7 +69,7 @@ pub static MULTI_LEADER: Algorithm = Algorithm {
     id: "multi_leader",
     semantics: 3,
     other_patterns: &[EVENTUAL_CONSISTENCY],
-    nodes: (2, state::MAX_SITES as u32, 3),
+    nodes: ServerCount { min: 2, max: state::MAX_SITES as u32, default: 3 },
     params: Config::TABLE,
     aliases: aliases::ALIASES,
     leader: Leader::InState(&["role-site"]),
@@ -79,9 +79,9 @@ pub static MULTI_LEADER: Algorithm = Algorithm {
         REQUESTS,
         ReplicationMessage::KINDS,
     ]),
-    former: &[("Got", "")],
+    former: &[FormerMessage { name: "Got", successor: None }],
     series: view::Measured::SERIES,
-    lanes: &[("agreement", "")],
+    lanes: &["agreement"],
     uses: |settings| Uses { clock: Config::of(settings).conflicts == Conflicts::LastWriteWins, ..Uses::DATA },
     // Writes are too far apart to conflict, until a fault delays their replication.
     start: Start {

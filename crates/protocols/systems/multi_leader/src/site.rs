@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
-use netsplit_sim::history::{Cause, Function};
+use netsplit_sim::history::{Conditional, Cause, Function};
 use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus};
 use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
@@ -26,7 +26,7 @@ messages! {
         /// Asks a source to stream its log after this position (`COM_BINLOG_DUMP`).
         BinlogDump(u64): VoteRequest Triangle "Connect",
         /// A heartbeat from an idle source, with its current log position.
-        Heartbeat(u64): Gossip HollowSquare,
+        Heartbeat(u64): Gossip HollowSquare (heartbeat),
         /// Tells a replica that the source has lost the connection.
         ConnectionClosed: Vote HollowCircle "Connection closed",
     } by hand
@@ -68,7 +68,7 @@ enum AfterSync {
 /// Tracks which local writes were acknowledged, because only those count as lost when they are dropped.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Acknowledgments {
-    /// How long a client waits for a reply (ns), or 0 for no limit.
+    /// How long a client waits for a reply, or 0 for no limit.
     client_timeout: Nanos,
     /// The sequence number of each write that was not acknowledged in time, and whether it has been dropped.
     pending: Map<u32, bool>,
@@ -117,17 +117,17 @@ impl Site {
             duplicates_applied: 0,
             lossy_merges: 0,
             last_conflict: DisplayOnly::default(),
-            acknowledgments: DisplayOnly(Acknowledgments { client_timeout, ..Acknowledgments::default() }),
+            acknowledgments: DisplayOnly::new(Acknowledgments { client_timeout, ..Acknowledgments::default() }),
         }
     }
 
     /// Whether this site accepted the write, and has not acknowledged it within the client's timeout.
     pub(super) fn is_unacknowledged(&self, change: &Change) -> bool {
-        change.site == self.me.0 && self.acknowledgments.0.pending.contains_key(&change.number)
+        change.site == self.me.0 && self.acknowledgments.pending.contains_key(&change.number)
     }
 
     fn count_lost_write(&mut self, ctx: &mut Ctx<'_, Self>) {
-        self.acknowledgments.0.dropped += 1;
+        self.acknowledgments.dropped += 1;
         ctx.count_for_scene(crate::scene::DROPPED_WRITES);
     }
 
@@ -163,13 +163,13 @@ impl Site {
         let Some(change) = write.change else { return };
         let winner_site = self.state.visible_version(change.key).map_or(change.site, |winner| winner.site);
         if let Some(lost) = effect.dropped {
-            self.last_conflict.0 = self.state.visible_version(change.key).map(|winner| (lost, *winner));
+            *self.last_conflict = self.state.visible_version(change.key).map(|winner| (lost, *winner));
         }
         match effect.dropped {
             // Report a lost write only once, at the site that accepted it.
             Some(lost) if lost.site == self.me.0 => {
                 self.dropped += 1;
-                match self.acknowledgments.0.pending.get_mut(&lost.number) {
+                match self.acknowledgments.pending.get_mut(&lost.number) {
                     Some(is_dropped) => *is_dropped = true,
                     None => self.count_lost_write(ctx),
                 }
@@ -219,7 +219,7 @@ impl Site {
         let (rule, broken) = (self.config.conflicts, self.config.broken);
         let write = Write { change: Some(change), is_local: true, logged: true, from: None, rule, broken };
         self.store(write, ctx);
-        self.acknowledgments.0.pending.insert(number, false);
+        self.acknowledgments.pending.insert(number, false);
         self.after_sync(AfterSync::Acknowledge(number, ctx.elapsed()), ctx);
     }
 
@@ -237,7 +237,7 @@ impl Site {
                 if matches_expected {
                     self.accept_write(&request, ctx);
                 }
-                Answer::Ok(Some(u64::from(matches_expected)))
+                Answer::Ok(Conditional::applied_if(matches_expected).encode())
             }
             _ => Answer::Refused(Cause::Unavailable),
         };
@@ -289,7 +289,7 @@ impl Site {
                 self.channels.send(&self.state.log, self.durable_end, ctx);
             }
             AfterSync::Acknowledge(number, arrived_at) => {
-                let Acknowledgments { client_timeout, pending, .. } = &mut self.acknowledgments.0;
+                let Acknowledgments { client_timeout, pending, .. } = &mut *self.acknowledgments;
                 let is_in_time = *client_timeout == 0 || ctx.elapsed() - arrived_at < *client_timeout;
                 if is_in_time && pending.remove(&number) == Some(true) {
                     self.count_lost_write(ctx);
@@ -316,7 +316,7 @@ impl Node for Site {
     }
 
     fn keep_display_state(&mut self, crashed: Self) {
-        self.acknowledgments.0.pending = crashed.acknowledgments.0.pending;
+        self.acknowledgments.pending = crashed.acknowledgments.into_inner().pending;
     }
 
     fn recall(&mut self, disk: &SiteState) -> bool {
@@ -328,7 +328,7 @@ impl Node for Site {
         self.disk.retry(ctx);
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(ReplicationMessage::Changes(after, changes)) => {
                 self.apply_changes(from, after, &changes, ctx)
             }

@@ -4,7 +4,7 @@ use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;
-use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, StoredData, localized};
+use netsplit_sim::view::{LaneBand, PeerState, TableRow, Body, ClusterView, Detail, Item, NodeView, StoredData, localized};
 
 use super::site::Site;
 use super::state::Change;
@@ -42,14 +42,14 @@ pub(super) fn site_view(site_node: &Site, status: &NodeStatus, detail: Detail) -
     let keys = site_node.state.items.len();
     view.caption = localized(if keys == 1 { "phrase-one-key" } else { "phrase-keys" }, &[("number", &keys)]);
     let conflicted = site_node.state.items.values().filter(|stored| stored.len() > 1).count();
-    view.items.push(Item::Fact("ml-open", conflicted.to_string()));
+    view.items.push(Item::fact("ml-open", conflicted.to_string()));
     if status.up {
-        view.items.push(Item::Fact("ml-dropped", site_node.dropped.to_string()));
+        view.items.push(Item::fact("ml-dropped", site_node.dropped.to_string()));
     }
     if detail == Detail::Full {
         let position = |site: u32| site_node.state.source_positions.get(&site).copied().unwrap_or(0);
-        let rows = site_node.channels.sources().map(|site| (site, position(site).to_string(), 0));
-        view.items.push(Item::Matrix("ml-links", rows.collect()));
+        let rows = site_node.channels.sources().map(|site| PeerState { node: site, state: position(site).to_string(), hue: 0 });
+        view.items.push(Item::Matrix { label: "ml-links", peers: rows.collect() });
         let describe = |version: &Change| {
             let (value, time) = (names::format_value(version.value), version.time / MILLISECOND);
             format!("{value} of n{} at {time} ms", version.site + 1)
@@ -67,9 +67,9 @@ pub(super) fn site_view(site_node: &Site, status: &NodeStatus, detail: Detail) -
                 // A list has no message, so it appears in English.
                 _ => stored.iter().map(describe).collect::<Vec<_>>().join(", and "),
             };
-            (names::format_key(*key), versions, stored[0].site + 1)
+            TableRow { name: names::format_key(*key), value: versions, hue: stored[0].site + 1 }
         });
-        view.items.push(Item::Table("values", rows.collect()));
+        view.items.push(Item::Table { label: "values", rows: rows.collect() });
     }
     view
 }
@@ -97,11 +97,11 @@ impl Overview for Site {
         let divergent =
             keys.values().filter(|key| !key.sites_agree || key.site_count < servers.len()).count();
         let conflicted = keys.values().filter(|key| key.has_conflict).count();
-        let dropped: u64 = servers.iter().map(|(_, site)| site.acknowledgments.0.dropped).sum();
+        let dropped: u64 = servers.iter().map(|(_, site)| site.acknowledgments.dropped).sum();
         let label = if divergent == 0 { "phrase-all-agree" } else { "phrase-sites-differ" };
         let (divergent_keys, conflicts) = (divergent as f64, conflicted as f64);
         ClusterView {
-            bands: vec![("agreement", localized(label, &[]), if divergent == 0 { 3 } else { 2 })],
+            bands: vec![LaneBand { lane: "agreement", label: localized(label, &[]), hue: if divergent == 0 { 3 } else { 2 } }],
             values: Measured { divergent_keys, conflicts, dropped: dropped as f64 }.values(),
             ..ClusterView::default()
         }

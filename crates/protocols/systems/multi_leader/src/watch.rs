@@ -23,7 +23,7 @@ impl<N: AsServer<Site>> watch::Watch<N> for Watch {
         let site = nodes.get(node_id.index())?.server()?;
         self.last_counts.resize(nodes.len(), [0; 4]);
         let counts = [
-            (site.acknowledgments.0.dropped, "no_write_dropped", "breach-no-write-dropped"),
+            (site.acknowledgments.dropped, "no_write_dropped", "breach-no-write-dropped"),
             (site.undone, "replaced_stays_away", "breach-replaced-stays-away"),
             (site.duplicates_applied, "taken_once", "breach-taken-once"),
             (site.lossy_merges, "no_write_dropped", "breach-lossy-merge"),

@@ -38,7 +38,7 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::parameters;
 use netsplit_parts::paxos;
-use netsplit_parts::paxos::{Paxos, PlantedBug, Replica};
+use netsplit_parts::paxos::{TimeoutRange, Paxos, PlantedBug, Replica};
 use netsplit_parts::record::{
     Algorithm, Invariant, LEADER_ELECTION, Needs, REPLICATION, Setup, Start, System,
 };
@@ -70,7 +70,7 @@ pub static MULTI_PAXOS: Algorithm = Algorithm {
     leader: netsplit_parts::record::Leader::Marked("server"),
     messages: &concat_kinds::<{ REQUESTS.len() + Paxos::KINDS.len() }>(&[REQUESTS, Paxos::KINDS]),
     series: server::Measured::SERIES,
-    lanes: &[("leaders", "")],
+    lanes: &["leaders"],
     transport: Transport::Datagram,
     // Clients wait for the first election.
     start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(SECOND))] },
@@ -101,7 +101,7 @@ impl Config {
     /// The settings for the Paxos log.
     fn log(&self) -> paxos::Config {
         paxos::Config {
-            election: (self.election_min, self.election_max.max(self.election_min)),
+            election: Some(TimeoutRange { min: self.election_min, max: self.election_max.max(self.election_min) }),
             heartbeat: self.heartbeat,
             window: self.window,
             planted_bug: self.broken,

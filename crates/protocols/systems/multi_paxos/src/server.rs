@@ -7,7 +7,7 @@ use netsplit_sim::history::Cause;
 use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{ClusterView, Detail, Item, NodeView, StoredData, Text, localized};
+use netsplit_sim::view::{LaneBand, TableRow, ClusterView, Detail, Item, NodeView, StoredData, Text, localized};
 
 use netsplit_parts::client::{Answer, Client, ClientMessage, Request};
 use netsplit_parts::declare::gauge;
@@ -106,7 +106,7 @@ impl Node for Server {
     fn receive(&mut self, from: NodeId, message: Envelope<Paxos>, ctx: &mut Ctx<'_, Self>) {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(message) => {
                 self.with_replica(ctx, |replica, ctx| replica.receive(from, message, ctx))
             }
@@ -137,8 +137,8 @@ impl Node for Server {
         let mut view = log_view(&self.core, status, detail);
         if detail == Detail::Full && status.up {
             let rows =
-                self.store.iter().map(|(key, value)| (names::format_key(key), names::format_value(value), 0));
-            view.items.push(Item::Table("values", rows.collect()));
+                self.store.iter().map(|(key, value)| TableRow { name: names::format_key(key), value: names::format_value(value), hue: 0 });
+            view.items.push(Item::Table { label: "values", rows: rows.collect() });
         }
         view
     }
@@ -158,7 +158,7 @@ impl Overview for Server {
                     "phrase-node-round",
                     &[("node", &format_args!("n{}", index + 1)), ("round", &(replica.ballot >> 8))],
                 );
-                view.bands.push(("leaders", label, (replica.ballot >> 8) as u32));
+                view.bands.push(LaneBand { lane: "leaders", label, hue: (replica.ballot >> 8) as u32 });
             }
         }
         let measured = Measured {

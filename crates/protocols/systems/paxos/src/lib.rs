@@ -62,7 +62,7 @@ pub static PAXOS: Algorithm = Algorithm {
     params: Config::TABLE,
     messages: &concat_kinds::<{ REQUESTS.len() + Decree::KINDS.len() }>(&[REQUESTS, Decree::KINDS]),
     series: view::Measured::SERIES,
-    lanes: &[("proposers", "")],
+    lanes: &["proposers"],
     transport: Transport::Datagram,
     // Busier clients make proposers duel until requests time out.
     start: Start {

@@ -58,7 +58,7 @@ fn about_backoff(reason: Reason) -> Reason {
 fn duel(context: &NarrationContext<'_>, servers: &[(u32, &Server)]) -> Option<Reason> {
     let decree = servers.iter().map(|(_, server)| server.next_decree()).max()?;
     let duelists = servers.iter().filter(|(node, server)| {
-        let is_outbid = server.failed_ballots >= DUEL_BALLOTS && !server.has_timed_out.0;
+        let is_outbid = server.failed_ballots >= DUEL_BALLOTS && !*server.has_timed_out;
         let is_proposing =
             context.is_running(*node) && !server.queue.is_empty() && server.next_decree() == decree;
         is_outbid && is_proposing && server.config.backoff != Backoff::Random
@@ -115,8 +115,8 @@ fn proposer_wait(
         degrading("why-paxos-proposer-without-disk")
     } else if !quorum.can_commit() {
         quorum.counted(degrading("why-paxos-cut-off-proposer"), &quorum.working)
-    } else if server.has_timed_out.0 && server.attempt.is_none() && !server.queue.is_empty() {
-        let (started, pause) = server.timer_span.0;
+    } else if *server.has_timed_out && server.attempt.is_none() && !server.queue.is_empty() {
+        let (started, pause) = *server.timer_span;
         let wait = degrading("why-paxos-backing-off").timer(node, context.since(node, started), pause);
         return Some(wait.adjustable("pause"));
     } else if context.is_slow(node) {

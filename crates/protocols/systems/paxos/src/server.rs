@@ -106,7 +106,7 @@ impl Server {
             latest_request: None,
             timer: None,
             timer_span: DisplayOnly::default(),
-            has_timed_out: DisplayOnly(false),
+            has_timed_out: DisplayOnly::new(false),
             preempted: 0,
             rejected: DisplayOnly::default(),
             durable: Durable::default(),
@@ -120,7 +120,7 @@ impl Server {
     /// Returns its acceptor state for an open decree or the last decided one, for display.
     pub(super) fn acceptor_for(&self, decree: u64) -> Acceptor {
         if decree + 1 == self.next_decree() {
-            self.last_closed.0
+            *self.last_closed
         } else {
             self.open.get(&decree).copied().unwrap_or_default()
         }
@@ -142,7 +142,7 @@ impl Server {
 
     fn restart_timer(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Self>) {
         self.cancel_timer(ctx);
-        self.timer_span.0 = (ctx.elapsed(), delay);
+        *self.timer_span = (ctx.elapsed(), delay);
         self.timer = Some(ctx.set_timer(delay, AttemptTimer(self.attempts)));
     }
 
@@ -205,7 +205,7 @@ impl Server {
 
     /// Gives up an attempt that no majority has answered.
     fn time_out(&mut self, Attempt { decree, ballot, .. }: Attempt, ctx: &mut Ctx<'_, Self>) {
-        self.has_timed_out.0 = true;
+        *self.has_timed_out = true;
         ctx.note(|| Text::new("decree-times-out").with("decree", decree).with("ballot", ballot_name(ballot)));
         self.back_off(ctx);
     }
@@ -298,12 +298,12 @@ impl Server {
             .extend((first..).zip(values.iter().copied()).filter(|(decree, _)| *decree >= next));
         while let Some(value) = self.decided_after_gap.remove(&self.next_decree()) {
             let decree = self.next_decree();
-            self.last_closed.0 = self.open.remove(&decree).unwrap_or_default();
+            *self.last_closed = self.open.remove(&decree).unwrap_or_default();
             self.answered.remove(&decree);
             self.voted.remove(&decree);
             self.decided.push(value);
             (self.highest_rejecting_ballot, self.failed_ballots) = (0, 0);
-            self.has_timed_out.0 = false;
+            *self.has_timed_out = false;
             if self.config.broken != PlantedBug::AcceptorNotPersisted {
                 self.durable.write(Write::Decided(value), ctx);
             }
@@ -349,8 +349,8 @@ impl Server {
                     self.highest_rejecting_ballot = self.highest_rejecting_ballot.max(promised);
                     self.preempted += 1;
                     ctx.count_for_scene(crate::scene::REJECTED_BALLOTS);
-                    self.rejected.0.rotate_right(1);
-                    self.rejected.0[0] = Some((attempt, promised));
+                    self.rejected.rotate_right(1);
+                    self.rejected[0] = Some((attempt, promised));
                     ctx.note(|| {
                         let text = Text::new("decree-refused").with("decree", decree);
                         text.with("ballot", ballot_name(attempt.ballot)).with("higher", ballot_name(promised))
@@ -398,7 +398,7 @@ impl Node for Server {
                     self.propose(ctx);
                 }
             }
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(message) => self.handle(from, message, ctx),
         }
         self.stop_if_idle(ctx);

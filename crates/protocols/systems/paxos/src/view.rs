@@ -1,7 +1,7 @@
 //! How servers are displayed, and the cluster's metrics.
 
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
+use netsplit_sim::view::{LaneBand, TableRow, Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
 
 use super::server::Server;
 use netsplit_parts::declare::gauge;
@@ -40,19 +40,19 @@ pub(super) fn node(server: &Server, status: &NodeStatus, detail: Detail) -> Node
         hue: (ballot >> 8) as u32,
         solid: false,
     });
-    view.items.push(Item::Cells("decree-log", cells.chain(open).collect()));
-    view.items.push(Item::Fact("decree-promised", ballot_label(acceptor.promised)));
+    view.items.push(Item::Cells { label: "decree-log", cells: cells.chain(open).collect() });
+    view.items.push(Item::fact("decree-promised", ballot_label(acceptor.promised)));
     let accepted = acceptor.accepted.map_or(0, |(ballot, _)| ballot);
-    view.items.push(Item::Fact("decree-accepted", ballot_label(accepted)));
+    view.items.push(Item::fact("decree-accepted", ballot_label(accepted)));
     if detail == Detail::Full {
         if status.up {
-            view.items.push(Item::Fact("decree-preempted", server.preempted.to_string()));
-            view.items.push(Item::Fact("decree-waiting", server.queue.len().to_string()));
+            view.items.push(Item::fact("decree-preempted", server.preempted.to_string()));
+            view.items.push(Item::fact("decree-waiting", server.queue.len().to_string()));
             view.items.extend(refused_writes_fact(server.durable.refused_writes()));
         }
         let rows =
-            server.store.iter().map(|(key, value)| (names::format_key(key), names::format_value(value), 0));
-        view.items.push(Item::Table("values", rows.collect()));
+            server.store.iter().map(|(key, value)| TableRow { name: names::format_key(key), value: names::format_value(value), hue: 0 });
+        view.items.push(Item::Table { label: "values", rows: rows.collect() });
     }
     view
 }
@@ -75,7 +75,7 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
                     ("round", &(attempt.ballot >> 8)),
                 ],
             );
-            view.bands.push(("proposers", label, *index as u32 + 1));
+            view.bands.push(LaneBand { lane: "proposers", label, hue: *index as u32 + 1 });
         }
     }
     let measured = Measured { decided: decided as f64, preempted: preempted as f64, round: round as f64 };

@@ -12,7 +12,7 @@ use netsplit_sim::watch::Violation;
 use super::server::Server;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::paxos::ChosenValues;
-use netsplit_parts::paxos::{Ballot, Command, Value, ballot_name};
+use netsplit_parts::paxos::{Acceptance, Ballot, Command, Value, ballot_name};
 
 /// The checker's record of one server.
 #[derive(Clone, Debug, Default)]
@@ -109,7 +109,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         }
         let votes = server.open.iter().filter_map(|(decree, acceptor)| {
             let (ballot, value) = acceptor.accepted?;
-            Some((*decree, ballot, value, server.voted.get(decree) == Some(&ballot)))
+            Some(Acceptance { slot: *decree, ballot, value, is_acknowledged: server.voted.get(decree) == Some(&ballot) })
         });
         let violations = [
             self.check_promises(node_id, server),

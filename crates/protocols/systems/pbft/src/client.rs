@@ -91,10 +91,10 @@ impl Client {
     pub(crate) fn on_reply(&mut self, from: NodeId, reply: Reply, ctx: &mut Ctx<'_>) {
         let Some(call) = self.calls.get_mut(&reply.number) else { return };
         let (sender, view, digest) = (ctx.physical_sender(), reply.session, call.command.digest());
-        let transcript = &mut self.transcript.0;
+        let transcript = &mut *self.transcript;
         remember(&mut transcript.requests, Receipt { step: Step::Reply, from: sender, view, digest });
         call.replies
-            .insert(from.0, ReceivedReply { answer: reply.answer, view, sender: DisplayOnly(sender) });
+            .insert(from.0, ReceivedReply { answer: reply.answer, view, sender: DisplayOnly::new(sender) });
         let matching = call.replies.values().filter(|other| other.answer == reply.answer);
         let count = matching.clone().count() as u32;
         if count > self.quorums.faulty && self.driver.is_in_flight(reply.number) {
@@ -129,6 +129,6 @@ impl Client {
         size_of::<Self>()
             + self.driver.heap_bytes()
             + self.calls.len() * call
-            + self.transcript.0.heap_bytes()
+            + self.transcript.heap_bytes()
     }
 }

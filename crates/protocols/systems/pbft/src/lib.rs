@@ -29,7 +29,7 @@ use netsplit_parts::client::{self as workload, ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{
+use netsplit_parts::record::{ServerCount, 
     Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, Needs, REPLICATION, Setup, System,
 };
 use netsplit_sim::network::Transport;
@@ -71,14 +71,14 @@ pub static PBFT: Algorithm = Algorithm {
     id: "pbft",
     pattern: LEADER_ELECTION,
     other_patterns: &[REPLICATION],
-    nodes: (1, 13, 4),
+    nodes: ServerCount { min: 1, max: 13, default: 4 },
     params: Config::TABLE,
     leader: Leader::Marked("server"),
     messages: &concat_kinds::<{ REQUESTS.len() + Pbft::KINDS.len() }>(&[REQUESTS, Pbft::KINDS]),
     hues: Hues::Shards,
     transport: Transport::Datagram,
     series: view::Metrics::SERIES,
-    lanes: &[("leaders", "")],
+    lanes: &["leaders"],
     promises: params::promises,
     invariants: &[
         Invariant::equivalent_to("execution_order", "execution_order").needs(Needs::Request),

@@ -44,8 +44,8 @@ impl Member {
 
     pub(crate) fn transcript(&self) -> &Transcript {
         match self {
-            Self::Replica(replica) => &replica.transcript.0,
-            Self::Client(client) => &client.transcript.0,
+            Self::Replica(replica) => &*replica.transcript,
+            Self::Client(client) => &*client.transcript,
         }
     }
 }

@@ -6,7 +6,7 @@ use netsplit_parts::names::{format_key, format_value, is_name};
 use netsplit_sim::history::Function;
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::text;
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData};
+use netsplit_sim::view::{LaneBand, TableRow, Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData};
 
 use crate::member::Member;
 use crate::message::{Command, NewView};
@@ -61,11 +61,7 @@ pub(crate) fn node(replica: &Replica, status: &NodeStatus, detail: Detail) -> No
     }
     view.caption = text!("phrase-pbft-view", view = log.view);
     if let Some(timer) = replica.view_timer {
-        view.items.push(Item::Timer(
-            "pbft-timer",
-            timer.deadline.saturating_sub(status.elapsed),
-            timer.timeout,
-        ));
+        view.items.push(Item::Timer { label: "pbft-timer", remaining: timer.deadline.saturating_sub(status.elapsed), total: timer.timeout });
     }
     let slots = log.slots.values().skip(log.slots.len().saturating_sub(VISIBLE_ENTRIES));
     let entries = slots.filter_map(|slot| slot.committed.or(slot.accepted));
@@ -74,19 +70,19 @@ pub(crate) fn node(replica: &Replica, status: &NodeStatus, detail: Detail) -> No
         hue: view_hue(entry.view),
         solid: entry.sequence <= replica.executed,
     });
-    view.items.push(Item::Cells("log", cells.collect()));
-    view.items.push(Item::Fact("pbft-executed", replica.executed.to_string()));
-    view.items.push(Item::Fact("pbft-stable", log.stable.sequence.to_string()));
+    view.items.push(Item::Cells { label: "log", cells: cells.collect() });
+    view.items.push(Item::fact("pbft-executed", replica.executed.to_string()));
+    view.items.push(Item::fact("pbft-stable", log.stable.sequence.to_string()));
     if detail == Detail::Full {
-        view.items.push(Item::Fact("pbft-high-watermark", replica.high_watermark().to_string()));
-        view.items.push(Item::Fact("pbft-view", log.view.to_string()));
+        view.items.push(Item::fact("pbft-high-watermark", replica.high_watermark().to_string()));
+        view.items.push(Item::fact("pbft-view", log.view.to_string()));
         if status.up {
-            view.items.push(Item::Fact("pbft-waiting", replica.waiting.len().to_string()));
+            view.items.push(Item::fact("pbft-waiting", replica.waiting.len().to_string()));
         }
-        let values = replica.store.iter().map(|(key, value)| (format_key(key), format_value(value), 0));
-        view.items.push(Item::Table("values", values.collect()));
-        let rows = entries.map(|it| (it.sequence.to_string(), request_name(it.command), view_hue(it.view)));
-        view.items.push(Item::Table("log", rows.collect()));
+        let values = replica.store.iter().map(|(key, value)| TableRow { name: format_key(key), value: format_value(value), hue: 0 });
+        view.items.push(Item::Table { label: "values", rows: values.collect() });
+        let rows = entries.map(|it| TableRow { name: it.sequence.to_string(), value: request_name(it.command), hue: view_hue(it.view) });
+        view.items.push(Item::Table { label: "log", rows: rows.collect() });
     }
     view
 }
@@ -96,7 +92,7 @@ pub(crate) fn cluster(nodes: &[Member], up: &[bool]) -> ClusterView {
     let running = nodes.iter().zip(up).filter(|(_, up)| **up).filter_map(|(node, _)| node.replica());
     for primary in running.filter(|replica| replica.is_primary()) {
         let label = text!("phrase-pbft-primary", node = replica_name(primary.me), view = primary.log.view);
-        let band = ("leaders", label, view_hue(primary.log.view));
+        let band = LaneBand { lane: "leaders", label, hue: view_hue(primary.log.view) };
         // Twins share a band.
         if !view.bands.contains(&band) {
             view.bands.push(band);

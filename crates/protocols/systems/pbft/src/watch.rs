@@ -93,7 +93,7 @@ impl watch::Watch<Member> for Watch {
     const ALLOWS_TWINS: bool = true;
 
     fn after(&mut self, nodes: &[Member], node: NodeId, _up: &[bool]) -> Option<Violation> {
-        for decision in nodes[node.index()].replica().iter().flat_map(|replica| &replica.decisions.0) {
+        for decision in nodes[node.index()].replica().iter().flat_map(|replica| &*replica.decisions) {
             match decision {
                 Decision::Prepared(proposal) => self.check_prepared(proposal, node),
                 Decision::Executed { proposal, is_fresh } => self.check_executed(proposal, *is_fresh, node),

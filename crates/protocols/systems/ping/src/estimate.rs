@@ -26,7 +26,7 @@ pub struct Exchange {
     pub t4: Nanos,
 }
 
-/// An estimated clock offset and its error bound (ns).
+/// An estimated clock offset and its error bound.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Estimate {
     /// The peer's clock minus the local clock.

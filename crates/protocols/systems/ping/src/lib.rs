@@ -28,7 +28,7 @@ use protocol::PingMessage;
 use netsplit_parts::declare::{count, duration};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, Setup, System, TIME, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, Invariant, Setup, System, TIME, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// Everything that this crate registers.
@@ -46,7 +46,7 @@ static FAULT_MODEL: FaultModel =
 pub static PING: Algorithm = Algorithm {
     id: "ping",
     pattern: TIME,
-    nodes: (2, 12, 3),
+    nodes: ServerCount { min: 2, max: 12, default: 3 },
     params: Config::TABLE,
     roles: &[NodeRole { id: "machine", prefix: "n", tier: 1, client: false }],
     operations: &[Object::WORK],

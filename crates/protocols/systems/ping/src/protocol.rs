@@ -21,10 +21,10 @@ const FILTER_SIZE: usize = 8;
 messages! {
     pub enum PingMessage {
         /// A ping's number, and its send time by the sender's clock.
-        Ping(u64, Nanos): Client Circle,
+        Ping(u64, Nanos): Client Circle (heartbeat),
         /// The ping's number and send time, then its receive time and the reply's send time by the
         /// responder's clock.
-        Pong(u64, Nanos, Nanos, Nanos): Client HollowCircle,
+        Pong(u64, Nanos, Nanos, Nanos): Client HollowCircle (heartbeat),
     } by hand
 }
 
@@ -62,9 +62,9 @@ pub struct Peer {
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct ClockReading {
     pub(super) incarnation: u32,
-    /// The monotonic time since this incarnation started (ns).
+    /// The monotonic time since this incarnation started.
     pub(super) elapsed: Nanos,
-    /// The wall clock (ns).
+    /// The wall clock.
     pub(super) clock: Nanos,
 }
 
@@ -96,7 +96,7 @@ pub struct Machine {
 impl Machine {
     pub(super) fn new(config: Arc<Config>, machines: u32) -> Self {
         let (unanswered, peers, warned) = (Map::new(), Map::new(), Map::new());
-        let last_pings = DisplayOnly(Map::new());
+        let last_pings = DisplayOnly::new(Map::new());
         Self {
             config,
             machines,
@@ -162,7 +162,7 @@ impl Machine {
 
     fn handle_ping(&mut self, from: NodeId, number: u64, t1: Nanos, ctx: &mut Ctx<'_, Self>) {
         let t2 = ctx.clock();
-        self.last_pings.0.insert(from.0, (t1, t2));
+        self.last_pings.insert(from.0, (t1, t2));
         let text = |id| {
             let text = Text::new(id).with("peer", from).with("number", number).with("clock", clock_arg(t2));
             text.with("early", Arg::Time(t1.saturating_sub(t2)))

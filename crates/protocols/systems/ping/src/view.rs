@@ -2,7 +2,7 @@
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::view::{Arg, Body, ClusterView, Detail, Item, NodeView};
+use netsplit_sim::view::{PeerState, Arg, Body, ClusterView, Detail, Item, NodeView};
 
 use super::estimate::Estimate;
 use super::protocol::Machine;
@@ -27,19 +27,19 @@ pub(super) fn machine(machine: &Machine, status: &NodeStatus, detail: Detail) ->
         return view;
     }
     view.caption = format_clock(status.clock);
-    let rows = |estimate_for: &dyn Fn(NodeId) -> Option<Estimate>| -> Vec<(u32, String, u32)> {
+    let rows = |estimate_for: &dyn Fn(NodeId) -> Option<Estimate>| -> Vec<PeerState> {
         let row = |node: &u32| {
             let Estimate { offset, error } = estimate_for(NodeId(*node))?;
-            Some((*node, format!("{} ± {}", signed(offset), millis(error)), 0))
+            Some(PeerState { node: *node, state: format!("{} ± {}", signed(offset), millis(error)), hue: 0 })
         };
         machine.peers.keys().filter_map(row).collect()
     };
-    view.items.push(Item::Matrix("ping-filtered", rows(&|node| machine.filtered(node, status.clock))));
+    view.items.push(Item::Matrix { label: "ping-filtered", peers: rows(&|node| machine.filtered(node, status.clock)) });
     if detail == Detail::Full {
-        view.items.push(Item::Matrix("ping-ntp", rows(&|node| machine.ntp(node))));
-        view.items.push(Item::Matrix("ping-cristian", rows(&|node| machine.cristian(node))));
-        view.items.push(Item::Fact("ping-open", machine.unanswered.len().to_string()));
-        view.items.push(Item::Fact("ping-early", machine.impossible.to_string()));
+        view.items.push(Item::Matrix { label: "ping-ntp", peers: rows(&|node| machine.ntp(node)) });
+        view.items.push(Item::Matrix { label: "ping-cristian", peers: rows(&|node| machine.cristian(node)) });
+        view.items.push(Item::fact("ping-open", machine.unanswered.len().to_string()));
+        view.items.push(Item::fact("ping-early", machine.impossible.to_string()));
     }
     view
 }

@@ -14,7 +14,7 @@ pub struct Watch {
     reported: bool,
 }
 
-/// The true offset of the other clock, and a tolerance (ns). That clock has advanced since its last event, by
+/// The true offset of the other clock, and a tolerance. That clock has advanced since its last event, by
 /// an amount that is known only if neither machine has restarted.
 fn true_offset(machine: &Machine, other: &Machine) -> Option<(i64, Nanos)> {
     let (local, remote) = (machine.now, other.now);

@@ -20,7 +20,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Hues, Invariant, OPERATIONS, Start, System, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, Hues, Invariant, OPERATIONS, Start, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::declare::{Aspect, DefaultDistribution, NodeRole, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
@@ -45,7 +45,7 @@ pub static PROMETHEUS: Algorithm = Algorithm {
     id: "prometheus",
     pattern: OPERATIONS,
     semantics: 3,
-    nodes: (1, 20, 3),
+    nodes: ServerCount { min: 1, max: 20, default: 3 },
     params: Params::TABLE,
     roles: &[
         NodeRole { id: "app", prefix: "app", tier: 2, client: false },

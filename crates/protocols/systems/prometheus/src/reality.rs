@@ -121,10 +121,10 @@ impl Reality {
         for observation in core.observations_after(self.last_event) {
             let client = observation.node.0;
             match observation.kind {
-                ObservationKind::Invoke(operation, _) => {
+                ObservationKind::Invoke { operation, .. } => {
                     self.start_times.insert((client, operation.number), core.now);
                 }
-                ObservationKind::Complete(number, outcome, _) => {
+                ObservationKind::Complete { number, outcome, .. } => {
                     self.latencies
                         .extend(self.start_times.remove(&(client, number)).map(|start| core.now - start));
                     if !matches!(outcome, Outcome::Ok(_)) {

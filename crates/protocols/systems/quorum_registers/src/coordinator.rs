@@ -61,14 +61,14 @@ impl PendingOperation {
     pub(super) fn record(&self, elapsed: Nanos) -> Record {
         let operation = self.request.operation;
         let responses = match self.writing {
-            _ if operation.function == Function::Read => self.progress.0.responses.clone(),
+            _ if operation.function == Function::Read => self.progress.responses.clone(),
             Some(tagged) => self.responders.iter().map(|node| (node.0, Some(tagged))).collect(),
             None => Vec::new(),
         };
         Record {
             client: self.request.client.0,
             operation,
-            began: self.progress.0.began,
+            began: self.progress.began,
             ended: None,
             has_timed_out: elapsed >= self.deadline,
             version: self.writing.or(self.newest),
@@ -130,7 +130,7 @@ impl Server {
             responders: Vec::new(),
             newest: None,
             deadline,
-            progress: DisplayOnly(Progress { began: now, responses: Vec::new() }),
+            progress: DisplayOnly::new(Progress { began: now, responses: Vec::new() }),
         };
         let time = match (self.config.tags, self.config.broken) {
             (Tags::Clock, _) => Some(ctx.clock()),
@@ -213,7 +213,7 @@ impl Server {
         };
         let (is_first, previous_newest) = (open.responders.is_empty(), open.newest);
         open.newest = previous_newest.max(tagged);
-        open.progress.0.responses.push((from.0, tagged));
+        open.progress.responses.push((from.0, tagged));
         let (key, newest) = (open.request.operation.key, open.newest);
         self.highest_tag = self.highest_tag.max(newest.map_or(0, |newest| newest.tag.time));
         if !is_first
@@ -253,7 +253,7 @@ impl Server {
         let is_write = operation.function == Function::Write;
         self.just_completed =
             Some(CompletedOperation { operation: open.operation, key: operation.key, tag, is_write });
-        self.completed.0.push(Record { ended: Some(ctx.elapsed()), ..open.record(0) });
+        self.completed.push(Record { ended: Some(ctx.elapsed()), ..open.record(0) });
         let old_session = open.request.session;
         if is_write {
             return reply(&open.request, Answer::Ok(None), session(tag, operation.key), ctx);

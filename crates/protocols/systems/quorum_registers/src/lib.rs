@@ -43,7 +43,7 @@ use netsplit_parts::declare::{concat_kinds, count, distribution, duration, switc
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Hosted, hosted_cluster, library_cluster};
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{Algorithm, Cap, Invariant, Setup, System, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, Cap, Invariant, Setup, System, Uses};
 use netsplit_parts::workload::Arrivals;
 use netsplit_parts::{build_on_demand, choices, parameters};
 
@@ -69,7 +69,7 @@ static FAULT_MODEL: FaultModel = FaultModel {
 
 pub static QUORUM_REGISTERS: Algorithm = Algorithm {
     id: "quorum_registers",
-    nodes: (1, 15, 3),
+    nodes: ServerCount { min: 1, max: 15, default: 3 },
     params: Config::TABLE,
     messages: &concat_kinds::<{ REQUESTS.len() + Quorum::KINDS.len() }>(&[REQUESTS, Quorum::KINDS]),
     series: view::Measured::SERIES,

@@ -1,5 +1,6 @@
 //! The messages between coordinators and servers.
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::node::NodeId;
 
 use netsplit_parts::messages;
@@ -7,8 +8,8 @@ use netsplit_parts::messages;
 /// A tag, which totally orders the versions of a key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Tag {
-    /// One more than the highest that the writer knew, or the coordinator's clock (ns).
-    pub time: u64,
+    /// One more than the highest that the writer knew, or the coordinator's clock.
+    pub time: Nanos,
     /// The writing client, which breaks ties.
     pub(crate) writer: u32,
     /// The client's operation number, which breaks ties between its concurrent writes.

@@ -211,7 +211,7 @@ impl Node for Server {
         self.disk.retry(ctx);
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.begin(request, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(Quorum::Read(step, key)) => {
                 let tagged = self.copies.versions.get(&key).copied();
                 self.respond(from, Quorum::Response(step, tagged), ctx);

@@ -3,7 +3,7 @@
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, NodeView, StoredData, localized};
+use netsplit_sim::view::{TableRow, Body, Cell, ClusterView, Detail, Item, NodeView, StoredData, localized};
 
 use super::coordinator::PendingOperation;
 use super::message::{Tag, TaggedValue};
@@ -30,17 +30,13 @@ pub(crate) fn hue(tagged: &TaggedValue) -> u32 {
     (tagged.value % 89) as u32 + 1
 }
 
-fn operation_row(open: &PendingOperation, server: &Server) -> (String, String, u32) {
+fn operation_row(open: &PendingOperation, server: &Server) -> TableRow {
     let (r, w) = (server.read_quorum, server.write_quorum);
     let key = names::format_key(open.request.operation.key);
     match open.writing {
-        Some(tagged) => (
-            format!("{key} = {}", names::format_value(tagged.value)),
-            localized("phrase-write-acks", &[("received", &open.responders.len()), ("needed", &w)]),
-            hue(&tagged),
-        ),
+        Some(tagged) => TableRow { name: format!("{key} = {}", names::format_value(tagged.value)), value: localized("phrase-write-acks", &[("received", &open.responders.len()), ("needed", &w)]), hue: hue(&tagged) },
         None => {
-            (key, localized("phrase-answers", &[("received", &open.responders.len()), ("needed", &r)]), 0)
+            TableRow { name: key, value: localized("phrase-answers", &[("received", &open.responders.len()), ("needed", &r)]), hue: 0 }
         }
     }
 }
@@ -64,17 +60,17 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
         solid: true,
     });
     if !stored.is_empty() {
-        view.items.push(Item::Cells("quorum-copies", cells.collect()));
+        view.items.push(Item::Cells { label: "quorum-copies", cells: cells.collect() });
     }
     if !server.copies.hints.is_empty() {
-        view.items.push(Item::Fact("quorum-hints", server.copies.hints.len().to_string()));
+        view.items.push(Item::fact("quorum-hints", server.copies.hints.len().to_string()));
     }
     if status.up && !server.open.is_empty() {
         let rows = server.open.values().take(8).map(|open| operation_row(open, server));
-        view.items.push(Item::Table("quorum-open", rows.collect()));
+        view.items.push(Item::Table { label: "quorum-open", rows: rows.collect() });
     }
     if detail == Detail::Full && server.is_replica && status.up {
-        view.items.push(Item::Fact("quorum-answers", server.answers.to_string()));
+        view.items.push(Item::fact("quorum-answers", server.answers.to_string()));
     }
     if detail == Detail::Full && !stored.is_empty() {
         let rows = stored.iter().map(|(key, stored)| {
@@ -86,9 +82,9 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
                     ("client", &format_args!("c{}", client(server, stored.tag))),
                 ],
             );
-            (names::format_key(*key), version, hue(stored))
+            TableRow { name: names::format_key(*key), value: version, hue: hue(stored) }
         });
-        view.items.push(Item::Table("values", rows.collect()));
+        view.items.push(Item::Table { label: "values", rows: rows.collect() });
     }
     view
 }

@@ -12,7 +12,7 @@ use super::{Broker, MAIN, Member, QUEUES, envelope};
 /// The longest interval between disk checks, which also applies during a disk alarm (ns;
 /// `DEFAULT_MAX_DISK_CHECK_INTERVAL`).
 pub(crate) const MAX_DISK_CHECK_INTERVAL: Nanos = 10 * SECOND;
-/// The delay before the next disk check, per free byte above the limit (ns). It is twice the time that
+/// The delay before the next disk check, per free byte above the limit. It is twice the time that
 /// filling the space takes at 250 MB/s (`FAST_RATE`).
 const CHECK_DELAY_PER_BYTE: Nanos = 8;
 

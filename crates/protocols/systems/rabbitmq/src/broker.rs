@@ -123,7 +123,7 @@ pub(super) fn in_queue_scope<R>(
     )
 }
 
-/// How often a broker checks alarms, timeouts and partitions (ns).
+/// How often a broker checks alarms, timeouts and partitions.
 const CHECK_INTERVAL: Nanos = SECOND;
 const POLL_PHASE: Purpose = Purpose::named("rabbitmq.poll");
 
@@ -155,7 +155,7 @@ impl Broker {
             queues: (0..QUEUES).map(new_queue).collect(),
             fifo_clients: (0..QUEUES).map(|_| FifoClient::default()).collect(),
             peers: Detector::default(),
-            next_poll: DisplayOnly(0),
+            next_poll: DisplayOnly::new(0),
             sessions: Set::new(),
             dead_letters_in_flight: Set::new(),
             capacity,
@@ -317,7 +317,7 @@ impl Broker {
     }
 
     fn schedule_poll(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Member>) {
-        self.next_poll.0 = ctx.elapsed() + delay;
+        *self.next_poll = ctx.elapsed() + delay;
         ctx.set_timer(delay, Timer::PollFailureDetector);
     }
 
@@ -348,7 +348,7 @@ impl Broker {
     pub(super) fn dispatch(&mut self, from: NodeId, message: Envelope<Rabbit>, ctx: &mut Ctx<'_, Member>) {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.publish(request, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(Rabbit::Raft(queue, message)) => {
                 let replica = &mut self.queues[queue as usize].replica;
                 in_queue_scope(queue, ctx, |ctx| replica.receive(from, message, ctx));

@@ -40,8 +40,8 @@ const IGNORED_PARAMS: &[Rule] = &[
         "prefetch join recovery answers poison trouble delivery_limit letters ack_timeout away_timeout",
         NO_CONSUMER,
     ),
-    ("delivery_mode partitions", Is("kind", "quorum")),
-    ("delivery_limit ack_timeout away_timeout", Is("kind", "classic")),
+    ("delivery_mode partitions", Is { setting: "kind", values: "quorum" }),
+    ("delivery_limit ack_timeout away_timeout", Is { setting: "kind", values: "classic" }),
     ("trouble", Off("poison")),
     ("disk_free_limit message_size", Off("disk")),
 ];

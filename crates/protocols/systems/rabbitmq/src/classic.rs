@@ -13,7 +13,7 @@ use super::params::Delivery;
 use super::{Broker, MAIN, Member, Write};
 use netsplit_parts::raft::{self, Command, Entry, Payload};
 
-/// How long the supervisor waits before it restarts a broker that crashed (ns).
+/// How long the supervisor waits before it restarts a broker that crashed.
 const RESTART_DELAY: Nanos = SECOND;
 /// The ticket of the sync that makes the queue's declaration durable. It belongs to no Raft group, and nothing waits for it.
 const DECLARATION_TICKET: u64 = u64::MAX;
@@ -52,7 +52,7 @@ impl Broker {
         unwritten.push(entry);
         let needs_space = matches!(CommandKind::decode(&command).0, CommandKind::Enqueue { .. })
             && self.plan.config.delivery_mode == Delivery::Persistent;
-        match ctx.write(Write::Log(MAIN, raft::Write::Log(replica.durable_index, unwritten))) {
+        match ctx.write(Write::Log(MAIN, raft::Write::Log { after: replica.durable_index, entries: unwritten })) {
             Ok(()) => replica.durable_index = replica.log.last_index() + 1,
             Err(error) if needs_space => {
                 ctx.notable(|| Text::new("rabbitmq-write-failed"));

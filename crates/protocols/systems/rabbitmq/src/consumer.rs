@@ -82,8 +82,8 @@ impl Consumer {
             work: None,
             has_new_delivery: false,
             processed: 0,
-            crashed_on: DisplayOnly(None),
-            disconnected_at: DisplayOnly(None),
+            crashed_on: DisplayOnly::new(None),
+            disconnected_at: DisplayOnly::new(None),
             plan,
         }
     }
@@ -134,7 +134,7 @@ impl Consumer {
             return;
         }
         self.session_count += 1;
-        self.crashed_on.0 = None;
+        *self.crashed_on = None;
         let incarnation = u64::from(ctx.incarnation() & 0xff);
         let session = u64::from(ctx.me().0) << 32 | incarnation << 24 | self.session_count;
         self.session = Some(session);
@@ -200,7 +200,7 @@ impl Consumer {
 
     /// Simulates a crash on the poison message: closes the connection, and reconnects later.
     fn crash(&mut self, message_id: u64, ctx: &mut Ctx<'_, Member>) {
-        self.crashed_on.0 = Some(message_id);
+        *self.crashed_on = Some(message_id);
         let lost = (self.canceled_prefetch.len() + self.held.len()) as u64;
         ctx.notable(|| Text::new("rabbitmq-crashes").with("place", message_id).with("count", lost));
         if let Some(session) = self.session {
@@ -212,7 +212,7 @@ impl Consumer {
     /// Discards the prefetched messages, and schedules a reconnect.
     fn handle_disconnect(&mut self, ctx: &mut Ctx<'_, Member>) {
         (self.session, self.first_session) = (None, None);
-        self.disconnected_at.0 = Some(ctx.elapsed());
+        *self.disconnected_at = Some(ctx.elapsed());
         self.held.clear();
         self.canceled_prefetch.clear();
         ctx.set_timer(self.plan.config.recovery, Timer::Subscribe);

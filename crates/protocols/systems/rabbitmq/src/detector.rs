@@ -9,7 +9,7 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 pub(crate) const HEARTBEAT_INTERVAL: Nanos = 100 * MILLISECOND;
-/// How often a broker checks the others' heartbeats (ns). RabbitMQ raises aten's `poll_interval` from 1 s
+/// How often a broker checks the others' heartbeats. RabbitMQ raises aten's `poll_interval` from 1 s
 /// (`rabbit_prelaunch_conf.erl`).
 pub(crate) const POLL_INTERVAL: Nanos = 5 * SECOND;
 /// The number of heartbeat intervals that form the baseline (`WINDOW_SIZE`).

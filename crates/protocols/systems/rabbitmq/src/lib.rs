@@ -43,7 +43,7 @@ mod watch;
 use std::sync::Arc;
 
 use netsplit_sim::Cluster;
-use netsplit_sim::core::NodeMeta;
+use netsplit_sim::core::{KeepaliveTimeout, NodeMeta};
 use netsplit_sim::declare::{ActionKind, NodeRole};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::history::Function;
@@ -70,7 +70,7 @@ use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::raft::{self, Members};
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Needs, Setup, System, Uses};
+use netsplit_parts::record::{FormerMessage, Algorithm, Invariant, LEADER_ELECTION, Needs, Setup, System, Uses};
 use netsplit_parts::roles;
 
 /// Everything that this crate registers.
@@ -115,9 +115,9 @@ pub static RABBITMQ: Algorithm = Algorithm {
     roles: &[SERVER, NodeRole { id: "consumer", prefix: "k", tier: 0, client: false }, CLIENT],
     operations: &[Object::TOPIC, CONSUMERS],
     messages: &concat_kinds::<{ REQUESTS.len() + Rabbit::KINDS.len() }>(&[REQUESTS, Rabbit::KINDS]),
-    former: &[("Memory alarm", "Resource alarm")],
+    former: &[FormerMessage { name: "Memory alarm", successor: Some("Resource alarm") }],
     series: view::Measured::SERIES,
-    lanes: &[("leaders", "")],
+    lanes: &["leaders"],
     timeline_series: &["ready"],
     actions: &[
         ActionKind::on_system("transfer_leadership"),
@@ -148,7 +148,7 @@ const MAIN: u32 = 0;
 const DEAD: u32 = 1;
 const QUEUES: u32 = 2;
 
-/// How long a connection can be silent before it is closed (ns).
+/// How long a connection can be silent before it is closed.
 const NET_TICK_TIME: Nanos = 60 * SECOND;
 
 /// The cluster's fixed layout and settings, shared by all nodes.
@@ -248,7 +248,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         keys: setup.workload.keys,
     });
     let meta = |name: String, role: u8, sync: &Distribution| {
-        let timeouts = (0..=2).map(|other| (other, NET_TICK_TIME)).collect();
+        let timeouts = (0..=2).map(|other| KeepaliveTimeout { peer_role: other, timeout: NET_TICK_TIME }).collect();
         NodeMeta {
             workers: 1,
             sync_time: sync.clone(),

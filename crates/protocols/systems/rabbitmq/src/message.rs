@@ -13,7 +13,7 @@ messages! {
     pub enum BrokerMessage {
         /// A broker's heartbeat: its incarnation and restart count packed together, and its number of
         /// clients.
-        NodeHeartbeat(u32, u32): Gossip HollowCircle "Node heartbeat",
+        NodeHeartbeat(u32, u32): Gossip HollowCircle "Node heartbeat" (heartbeat),
         /// A broker has raised or cleared a memory or disk alarm.
         ResourceAlarm(Alarms): Gossip Hexagon "Resource alarm",
         /// Forwards a command to the leader of this queue.

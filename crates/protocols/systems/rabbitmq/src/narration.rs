@@ -144,7 +144,7 @@ impl<'a> Cluster<'a> {
         let unaware =
             self.running().filter(|it| it.peers.alive(leader) && !self.context.can_reach(leader, it.me));
         let wait = unaware.fold(Reason::blocking(Text::new("why-rabbitmq-detector")), |wait, broker| {
-            let left = broker.next_poll.0.saturating_sub(self.context.status(broker.me).elapsed);
+            let left = broker.next_poll.saturating_sub(self.context.status(broker.me).elapsed);
             wait.timer(broker.me, POLL_INTERVAL.saturating_sub(left), POLL_INTERVAL)
         });
         // A closed connection is noticed without a poll.
@@ -209,7 +209,7 @@ impl<'a> Cluster<'a> {
         };
         if let Some(wait) = self.stuck_messages(node, consumer) {
             Some(wait)
-        } else if let Some(since) = consumer.disconnected_at.0.filter(is_waiting) {
+        } else if let Some(since) = consumer.disconnected_at.filter(is_waiting) {
             let wait = Reason::tolerated(Text::new("why-rabbitmq-reconnect")).adjustable("recovery");
             Some(wait.timer(node, context.since(node, since), self.config.recovery))
         } else if !context.is_running(node) {

@@ -2,7 +2,7 @@
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
+use netsplit_sim::view::{LaneBand, PeerState, TableRow, WorkQueue, Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
 
 use super::alarm::Alarms;
 use super::broker::node_of;
@@ -49,7 +49,7 @@ measures! {
 /// Adds a numeric fact to a view. Not inlined, to keep the code small.
 #[inline(never)]
 fn add_fact(view: &mut NodeView, label: &'static str, number: usize) {
-    view.items.push(Item::Fact(label, number.to_string()));
+    view.items.push(Item::fact(label, number.to_string()));
 }
 
 /// A node's display name.
@@ -71,7 +71,7 @@ fn add_node_list(
 ) {
     let names: Vec<String> = nodes.map(|node| node_name(broker, node)).collect();
     if !names.is_empty() {
-        view.items.push(Item::Fact(label, names.join(" ")));
+        view.items.push(Item::fact(label, names.join(" ")));
     }
 }
 
@@ -136,7 +136,7 @@ pub(super) fn broker(broker: &Broker, status: &NodeStatus, detail: Detail) -> No
     add_node_list(&mut view, broker, "rabbitmq-memory", brokers_with_alarm(|alarms| alarms.memory));
     add_node_list(&mut view, broker, "rabbitmq-disk", brokers_with_alarm(|alarms| alarms.disk));
     if let Some(free) = broker.free_disk_mb() {
-        view.items.push(Item::Fact("rabbitmq-free", format!("{free} MB")));
+        view.items.push(Item::fact("rabbitmq-free", format!("{free} MB")));
     }
     let blocked = broker.gate.blocked_nodes();
     if !blocked.is_empty() {
@@ -146,9 +146,9 @@ pub(super) fn broker(broker: &Broker, status: &NodeStatus, detail: Detail) -> No
     if replica.election_timeout > 0 {
         let waited = status.elapsed.saturating_sub(replica.election_started);
         let remaining = replica.election_timeout.saturating_sub(waited);
-        view.items.push(Item::Timer("election", remaining, replica.election_timeout));
+        view.items.push(Item::Timer { label: "election", remaining, total: replica.election_timeout });
     }
-    view.items.push(Item::Cells("rabbitmq-next", cells(fifo)));
+    view.items.push(Item::Cells { label: "rabbitmq-next", cells: cells(fifo) });
     add_fact(&mut view, "rabbitmq-unacknowledged", fifo.unacknowledged());
     add_fact(&mut view, "rabbitmq-dead", broker.queues[DEAD as usize].fifo.waiting());
     if detail < Detail::Full {
@@ -168,18 +168,18 @@ pub(super) fn broker(broker: &Broker, status: &NodeStatus, detail: Detail) -> No
                 ("broker", &format_args!("n{}", consumer.broker + 1)),
             ],
         );
-        (node_name(broker, node_of(*session).0), description, 0)
+        TableRow { name: node_name(broker, node_of(*session).0), value: description, hue: 0 }
     });
-    view.items.push(Item::Table("rabbitmq-consumers", rows.collect()));
+    view.items.push(Item::Table { label: "rabbitmq-consumers", rows: rows.collect() });
     let peers = (0..broker.plan.brokers).filter(|peer| *peer != broker.me).map(|peer| {
         let state = match (broker.peers.connected(peer), broker.peers.alive(peer)) {
             (false, _) => "phrase-not-connected",
             (true, false) => "phrase-silent",
             (true, true) => "phrase-alive",
         };
-        (peer, localized(state, &[]), u32::from(!broker.peers.alive(peer)))
+        PeerState { node: peer, state: localized(state, &[]), hue: u32::from(!broker.peers.alive(peer)) }
     });
-    view.items.push(Item::Matrix("rabbitmq-peers", peers.collect()));
+    view.items.push(Item::Matrix { label: "rabbitmq-peers", peers: peers.collect() });
     views::add_follower_table(replica, &mut view);
     view
 }
@@ -194,14 +194,10 @@ pub(super) fn consumer(consumer: &Consumer, detail: Detail) -> NodeView {
         (None, Some(_)) => localized("phrase-waits", &[]),
         (None, None) => localized("phrase-not-connected", &[]),
     };
-    view.items.push(Item::Queue(
-        u32::from(consumer.work.is_some()),
-        (consumer.canceled_prefetch.len() + consumer.held.len()) as u32,
-        0,
-    ));
+    view.items.push(Item::Queue(WorkQueue { in_service: u32::from(consumer.work.is_some()), waiting: (consumer.canceled_prefetch.len() + consumer.held.len()) as u32, limit: None }));
     add_fact(&mut view, "rabbitmq-processed", consumer.processed as usize);
     if consumer.session.is_some() {
-        view.items.push(Item::Fact("rabbitmq-broker", views::node_name(NodeId(consumer.broker))));
+        view.items.push(Item::fact("rabbitmq-broker", views::node_name(NodeId(consumer.broker))));
     }
     view
 }
@@ -218,7 +214,7 @@ impl Overview for Member {
             } else {
                 localized("phrase-node-term", &[("node", &name), ("term", &term)])
             };
-            view.bands.push(("leaders", label, term.max(1) as u32));
+            view.bands.push(LaneBand { lane: "leaders", label, hue: term.max(1) as u32 });
         }
         let running: Vec<&Broker> =
             brokers().filter(|(index, _)| up[*index]).map(|(_, broker)| broker).collect();

@@ -33,7 +33,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction, m
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::raft::{Members, Raft};
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start, System};
+use netsplit_parts::record::{ServerCount, Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start, System};
 
 /// Everything that this crate registers.
 pub const SYSTEM: System = System {
@@ -60,13 +60,13 @@ pub static RAFT: Algorithm = Algorithm {
     pattern: LEADER_ELECTION,
     other_patterns: &[REPLICATION],
     semantics: 6,
-    nodes: (1, 100, 5),
+    nodes: ServerCount { min: 1, max: 100, default: 5 },
     spares: 4,
     params: Config::TABLE,
     leader: netsplit_parts::record::Leader::Marked("server"),
     messages: &concat_kinds::<{ REQUESTS.len() + Raft::KINDS.len() }>(&[REQUESTS, Raft::KINDS]),
     series: view::Measured::SERIES,
-    lanes: &[("leaders", "")],
+    lanes: &["leaders"],
     actions: &[
         ActionKind::on_system("transfer_leadership"),
         ActionKind::on_system("add_node"),

@@ -62,7 +62,7 @@ choices! {
 
 impl Config {
     /// Builds the consensus module's configuration. `shortest_timeout` is the shortest election timeout of
-    /// any server (ns).
+    /// any server.
     pub(super) fn rules(&self, shortest_timeout: Nanos) -> RaftConfig {
         let lease = (shortest_timeout as f64 / (1.0 + self.drift / 1e6)) as u64;
         RaftConfig {

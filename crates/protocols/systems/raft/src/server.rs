@@ -251,7 +251,7 @@ impl Node for Server {
         self.begin_event();
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(message) => with_raft_ctx(ctx, |ctx| self.replica.receive(from, message, ctx)),
         }
         self.apply_committed(ctx);

@@ -3,7 +3,7 @@
 use netsplit_sim::history::Function;
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::{Map, Set};
-use netsplit_sim::view::{ClusterView, Detail, Item, NodeView, StoredData, localized};
+use netsplit_sim::view::{TableRow, ClusterView, Detail, Item, NodeView, StoredData, localized};
 
 use super::server::Server;
 use netsplit_parts::declare::gauge;
@@ -47,17 +47,17 @@ pub(super) fn node(server: &Server, status: &NodeStatus, detail: Detail) -> Node
     let mut view = views::node_view(replica, status, detail);
     if detail == Detail::Full {
         if status.up {
-            view.items.push(Item::Fact("sessions", server.store.session_count().to_string()));
+            view.items.push(Item::fact("sessions", server.store.session_count().to_string()));
             views::add_follower_table(replica, &mut view);
             let rows = server
                 .store
                 .iter()
-                .map(|(key, value)| (names::format_key(key), names::format_value(value), 0));
-            view.items.push(Item::Table("values", rows.collect()));
+                .map(|(key, value)| TableRow { name: names::format_key(key), value: names::format_value(value), hue: 0 });
+            view.items.push(Item::Table { label: "values", rows: rows.collect() });
         }
         let rows = views::visible_entries(replica);
-        let rows = rows.map(|(index, entry)| (index.to_string(), content(entry), entry.term as u32));
-        view.items.push(Item::Table("log", rows.collect()));
+        let rows = rows.map(|(index, entry)| TableRow { name: index.to_string(), value: content(entry), hue: entry.term as u32 });
+        view.items.push(Item::Table { label: "log", rows: rows.collect() });
     }
     view
 }

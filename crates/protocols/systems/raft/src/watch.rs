@@ -59,7 +59,7 @@ impl ServerState {
     }
 
     fn record_terms(&mut self, replica: &Replica) {
-        let from = replica.lowest_changed_index.max(1);
+        let Some(from) = replica.lowest_changed_index.map(|index| index.max(1)) else { return };
         while self.terms.last().is_some_and(|(_, first)| *first >= from) {
             self.terms.pop();
         }
@@ -177,7 +177,8 @@ impl Watch {
     /// induction, it is enough to compare each entry and the term of its predecessor.
     fn check_log_matching(&mut self, replica: &Replica) -> Option<Violation> {
         let log = &replica.log;
-        for index in replica.lowest_changed_index.max(log.base_index() + 1)..=log.last_index() {
+        let first_changed = replica.lowest_changed_index.unwrap_or(log.last_index() + 1);
+for index in first_changed.max(log.base_index() + 1)..=log.last_index() {
             let Some(entry) = log.get(index) else { continue };
             let fingerprint = (entry.digest(), log.term_at(index - 1));
             self.entries.add(index, Map::new());

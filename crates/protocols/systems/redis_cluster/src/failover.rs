@@ -104,7 +104,7 @@ impl Server {
         let now = ctx.elapsed();
         self.candidacy = Some(Candidacy {
             request_at: now,
-            scheduled_at: DisplayOnly(now),
+            scheduled_at: DisplayOnly::new(now),
             // No actual rank exceeds this one, so the request is never postponed.
             rank: u64::MAX,
             epoch: None,
@@ -139,7 +139,7 @@ impl Server {
             let delay = 500 * MILLISECOND + u64::from(draw::below(random, 500)) * MILLISECOND + rank * SECOND;
             self.candidacy = Some(Candidacy {
                 request_at: now + delay,
-                scheduled_at: DisplayOnly(now),
+                scheduled_at: DisplayOnly::new(now),
                 rank,
                 epoch: None,
                 votes: 0,

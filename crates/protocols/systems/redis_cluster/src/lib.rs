@@ -65,7 +65,7 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::keyhash::redis_slot;
 use netsplit_parts::names;
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{
+use netsplit_parts::record::{ServerCount, ProductName, 
     Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, Needs, REPLICATION, SHARDING, Setup, System,
 };
 
@@ -91,17 +91,17 @@ static REDIS_CLUSTER: Algorithm = Algorithm {
     semantics: 5,
     pattern: SHARDING,
     other_patterns: &[REPLICATION, LEADER_ELECTION],
-    nodes: (3, 30, 6),
+    nodes: ServerCount { min: 3, max: 30, default: 6 },
     spares: 2,
     params: Config::TABLE,
     aliases: aliases::ALIASES,
-    products: &[("redis", "")],
+    products: &[ProductName { name: "redis", preset: None }],
     leader: Leader::OfKey,
     messages: &concat_kinds::<{ REQUESTS.len() + Redis::KINDS.len() }>(&[REQUESTS, Redis::KINDS]),
     layout: Layout::Ring,
     hues: Hues::Shards,
     series: view::Measured::SERIES,
-    lanes: &[("masters", "")],
+    lanes: &["masters"],
     actions: &[
         ActionKind::on_system("add_node"),
         ActionKind::on_server("reshard"),

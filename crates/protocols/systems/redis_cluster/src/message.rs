@@ -29,7 +29,7 @@ pub(crate) struct Header {
 pub(crate) struct GossipEntry {
     pub node: u32,
     pub state: State,
-    /// The time since its last PONG (ns).
+    /// The time since its last PONG.
     pub ago: Nanos,
 }
 
@@ -72,9 +72,9 @@ messages! {
     /// command number.
     pub(crate) enum Redis {
         /// A heartbeat with gossip.
-        Ping(SharedHeader, Gossip): Gossip HollowSquare "PING",
+        Ping(SharedHeader, Gossip): Gossip HollowSquare "PING" (heartbeat),
         /// The reply to a PING (`true`), or an unsolicited configuration update (`false`).
-        Pong(SharedHeader, Gossip, bool): Gossip TickSquare "PONG",
+        Pong(SharedHeader, Gossip, bool): Gossip TickSquare "PONG" (heartbeat),
         /// A new server's request to join the cluster.
         Meet(SharedHeader, Gossip): Gossip Hexagon "MEET",
         /// Announces that a majority of the masters cannot reach this node.
@@ -94,11 +94,11 @@ messages! {
         /// A change for a replica, with its offset.
         Replicate(u64, Change): Append Square "Replicated command",
         /// A master's keepalive to its replicas.
-        ReplicationPing: Append HollowSquare "Replication PING",
+        ReplicationPing: Append HollowSquare "Replication PING" (heartbeat),
         /// The sender is not a master, or has no replication link to the recipient.
         NoMasterLink: Append HollowTriangle "NOMASTERLINK",
         /// Asks a replica for its offset.
-        ReplconfGetAck: Append HollowSquare "REPLCONF GETACK",
+        ReplconfGetAck: Append HollowSquare "REPLCONF GETACK" (heartbeat),
         /// A replica's offset.
         ReplconfAck(u64): Append TickSquare "REPLCONF ACK",
         /// Migrates keys from one master to another: `(command number, keys with their values)`.

@@ -15,7 +15,7 @@ parameters! {
     pub(crate) struct Config {
         /// `--cluster-replicas` of `redis-cli --cluster create`.
         replicas: u32 = count(1, 0, 5),
-        /// cluster-node-timeout (ns).
+        /// cluster-node-timeout.
         timeout: Nanos = duration(15 * SECOND, 100 * MILLISECOND, 3600 * SECOND),
         /// cluster-require-full-coverage.
         full_coverage: bool = switch(true),
@@ -25,7 +25,7 @@ parameters! {
         wait: u32 = count(0, 0, 5).in_group("commands"),
         /// min-replicas-to-write.
         min_replicas: u32 = count(0, 0, 5).in_group("commands"),
-        /// min-replicas-max-lag (ns).
+        /// min-replicas-max-lag.
         max_lag: Nanos = duration(10 * SECOND, 0, 3600 * SECOND).in_group("commands"),
         /// Keys have hash tags.
         tags: bool = switch(false).in_group("commands"),

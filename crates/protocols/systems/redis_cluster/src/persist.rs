@@ -15,7 +15,7 @@ use super::params::Append;
 use super::server::{AfterSync, Server, ServerCtx};
 use netsplit_parts::host::Envelope;
 
-/// The supervisor's delay before it restarts a server that exited (ns).
+/// The supervisor's delay before it restarts a server that exited.
 const RESTART_DELAY: Nanos = SECOND;
 /// The ticket of a sync that blocks the event loop. At most one is in progress.
 const BLOCKING_TICKET: u64 = 1;

@@ -212,7 +212,7 @@ impl Server {
             values.iter().filter(|value| !kept.contains(value))
         });
         let count = discarded.count() as u64;
-        self.discarded.0 += count;
+        *self.discarded += count;
         if count > 0 {
             ctx.notable(|| Text::new("redis-discards").with("master", NodeId(from)).with("count", count));
         }

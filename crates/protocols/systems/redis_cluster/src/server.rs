@@ -183,7 +183,7 @@ impl Server {
             refused: 0,
             last_set_key: None,
             cli: Operator::default(),
-            discarded: DisplayOnly(0),
+            discarded: DisplayOnly::new(0),
             myself,
             plan,
         }

@@ -57,7 +57,7 @@ fn redis(sim: &Cluster<Hosted<Server>>, node: u32) -> &Server {
 
 /// The time and node of each note with this ID.
 fn notes_with_id(observations: &[Observation], id: &str) -> Vec<(Nanos, u32)> {
-    let has_id = |kind: &ObservationKind| matches!(kind, ObservationKind::Note(text, _) if text.id == id);
+    let has_id = |kind: &ObservationKind| matches!(kind, ObservationKind::Note { text, .. } if text.id == id);
     observations
         .iter()
         .filter(|observation| has_id(&observation.kind))
@@ -77,8 +77,8 @@ fn acknowledged(observations: &[Observation]) -> Vec<AckedWrite> {
     let mut acked = Vec::new();
     for observation in observations {
         match &observation.kind {
-            ObservationKind::Invoke(operation, _) => open.push((observation.node, *operation)),
-            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
+            ObservationKind::Invoke { operation, .. } => open.push((observation.node, *operation)),
+            ObservationKind::Complete { number, outcome: Outcome::Ok(_), .. } => {
                 let invocation = open
                     .iter()
                     .find(|(client, operation)| *client == observation.node && operation.number == *number);
@@ -102,8 +102,8 @@ fn a_command_takes_one_round_trip_once_the_client_knows_the_slot() {
     let mut latencies = Vec::new();
     for observation in &observations {
         match observation.kind {
-            ObservationKind::Invoke(..) => started = observation.time,
-            ObservationKind::Complete(..) => latencies.push(observation.time - started),
+            ObservationKind::Invoke { .. } => started = observation.time,
+            ObservationKind::Complete { .. } => latencies.push(observation.time - started),
             _ => {}
         }
     }

@@ -2,7 +2,7 @@
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{
+use netsplit_sim::view::{LaneBand, PeerState, HashStep, TableRow, 
     Body, ClusterView, Detail, Item, KeyLocation, KeyRange, Mark, NodeView, Partitioning, RingArc,
     ServerShare, StoredData, Text, localized,
 };
@@ -59,22 +59,22 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
         None => format_spans(&server.slots.of(server.id)),
     };
     let state = if server.is_cluster_ok { "ok" } else { "fail" };
-    view.items.push(Item::Fact("redis-state", state.to_owned()));
+    view.items.push(Item::fact("redis-state", state.to_owned()));
     if let Some((moved, left)) = server.cli.progress() {
-        view.items.push(Item::Fact(
+        view.items.push(Item::fact(
             "redis-cli-moved",
             localized("phrase-part-of-total", &[("part", &moved), ("total", &(moved + left))]),
         ));
     }
-    view.items.push(Item::Fact("redis-epoch", server.config_epoch(server.shard_master()).to_string()));
+    view.items.push(Item::fact("redis-epoch", server.config_epoch(server.shard_master()).to_string()));
     if detail < Detail::Full {
         return view;
     }
-    view.items.push(Item::Fact("redis-current-epoch", server.current_epoch.to_string()));
-    view.items.push(Item::Fact("redis-offset", server.data.offset.to_string()));
+    view.items.push(Item::fact("redis-current-epoch", server.current_epoch.to_string()));
+    view.items.push(Item::fact("redis-offset", server.data.offset.to_string()));
     if !server.leads() {
         let link = if server.data.link == Link::Up { "phrase-up" } else { "phrase-down" };
-        view.items.push(Item::Fact("redis-link", localized(link, &[])));
+        view.items.push(Item::fact("redis-link", localized(link, &[])));
     }
     let range = |(span, owner): (Span, Option<u32>)| KeyRange {
         label: owner.map_or_else(|| localized("phrase-nobody", &[]), |owner| format!("n{}", owner + 1)),
@@ -83,7 +83,7 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
         solid: owner.is_some() && server.migrating.runs_in(span).iter().all(|(_, target)| target.is_none()),
     };
     let map = server.slots.runs_in(Span::ALL).into_iter().map(range).collect();
-    view.items.push(Item::Strip("redis-map", map));
+    view.items.push(Item::Strip { label: "redis-map", ranges: map });
     if status.up {
         let state = |state: State| match state {
             State::Reachable => ("ok", 0),
@@ -93,19 +93,15 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
         let rows = server
             .peers
             .iter()
-            .map(|(node, peer)| (*node, state(peer.state).0.to_owned(), state(peer.state).1));
-        view.items.push(Item::Matrix("redis-peers", rows.collect()));
+            .map(|(node, peer)| PeerState { node: *node, state: state(peer.state).0.to_owned(), hue: state(peer.state).1 });
+        view.items.push(Item::Matrix { label: "redis-peers", peers: rows.collect() });
     }
     let current_values = server.data.items.iter().filter_map(|(key, values)| Some((key, values.last()?)));
     let rows = current_values.map(|(key, value)| {
         let slot = server.plan.slot_of(*key);
-        (
-            describe_key(*key, server.plan.config.tags),
-            localized("phrase-value-in-slot", &[("value", &names::format_value(*value)), ("slot", &slot)]),
-            0,
-        )
+        TableRow { name: describe_key(*key, server.plan.config.tags), value: localized("phrase-value-in-slot", &[("value", &names::format_value(*value)), ("slot", &slot)]), hue: 0 }
     });
-    view.items.push(Item::Table("values", rows.collect()));
+    view.items.push(Item::Table { label: "values", rows: rows.collect() });
     view
 }
 
@@ -206,7 +202,7 @@ impl Overview for Server {
         for (node, server) in masters {
             let count = slots.count(*node);
             if count > 0 || !server.slots.of(*node).is_empty() {
-                view.bands.push(("masters", format!("n{}", node + 1), server.myself.shard + 1));
+                view.bands.push(LaneBand { lane: "masters", label: format!("n{}", node + 1), hue: server.myself.shard + 1 });
             }
             let (keys, requests) = (server.data.items.len() as u64, server.served);
             if count > 0 {
@@ -236,9 +232,9 @@ impl Overview for Server {
             owner.and_then(|owner| servers.iter().find(|(node, _)| *node == owner)?.1.migrating.owner(slot));
         let replica_servers =
             running.iter().filter(|(_, server)| owner.is_some() && server.myself.master == owner);
-        let mut hash = vec![("CRC16", format!("{crc:#06x}")), ("redis-slot", slot.to_string())];
+        let mut hash = vec![HashStep { label: "CRC16", value: format!("{crc:#06x}") }, HashStep { label: "redis-slot", value: slot.to_string() }];
         if tag.len() < text.len() {
-            hash.insert(0, ("redis-tag", String::from_utf8_lossy(tag).into_owned()));
+            hash.insert(0, HashStep { label: "redis-tag", value: String::from_utf8_lossy(tag).into_owned() });
         }
         let mut route = vec![Text::new(if owner.is_some() { "redis-way-any" } else { "redis-way-nobody" })];
         route.extend(owner.map(|owner| {

@@ -41,7 +41,7 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Start, System, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, Invariant, LEADER_ELECTION, Setup, Start, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 const ORDER: Purpose = Purpose::named("ring.order");
@@ -66,13 +66,13 @@ pub static RING: Algorithm = Algorithm {
     id: "ring",
     pattern: LEADER_ELECTION,
     semantics: 3,
-    nodes: (1, 32, 6),
+    nodes: ServerCount { min: 1, max: 32, default: 6 },
     params: Config::TABLE,
     leader: netsplit_parts::record::Leader::Marked("server"),
     operations: &[Object::WORK],
     messages: &concat_kinds::<{ JOBS.len() + Ring::KINDS.len() }>(&[JOBS, Ring::KINDS]),
     series: view::Measured::SERIES,
-    lanes: &[("coordinators", "")],
+    lanes: &["coordinators"],
     transport: Transport::Datagram,
     uses: |_| Uses::WORK,
     // Clients wait for the first election.

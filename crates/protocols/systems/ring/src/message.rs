@@ -23,7 +23,7 @@ messages! {
         /// Passes the winner's ID to the next node.
         Elected(Token): Vote Triangle,
         /// A liveness check, with its sequence number.
-        Check(u64): Append HollowSquare,
+        Check(u64): Append HollowSquare (heartbeat),
         /// The reply to the check with this sequence number.
         Here(u64): Append TickSquare,
     } by hand

@@ -104,13 +104,13 @@ fn sent_chip(server: &Server, id: u32) -> Option<Chip> {
     let chip = Chip::new(id.to_string());
     let chip = if is_elected { chip.hue(id) } else { chip.fill(Fill::Tinted) };
     let chip = if is_elected && server.is_coordinator() { chip.id("coordinators") } else { chip };
-    (is_elected || server.sent_ids.0.contains(id)).then_some(chip)
+    (is_elected || server.sent_ids.contains(id)).then_some(chip)
 }
 
 /// Marks a lower ID that a server received and did not forward. Until the election ends, it may be in flight.
 fn discarded_chip(server: &Server, predecessor: &Server, id: u32) -> Option<Chip> {
-    let has_finished = !server.is_participant && server.sent_ids.0.messages > 0;
-    let was_received = predecessor.successor_distance == 1 && predecessor.sent_ids.0.contains(id);
+    let has_finished = !server.is_participant && server.sent_ids.messages > 0;
+    let was_received = predecessor.successor_distance == 1 && predecessor.sent_ids.contains(id);
     (has_finished && was_received && id < server.number()).then(|| Chip::new("").fill(Fill::Lost))
 }
 
@@ -131,7 +131,7 @@ fn counters(servers: &[(usize, &Server)], context: &SceneContext<'_>) -> Vec<Cou
     let worst_case = servers.len() * (servers.len() + 1) / 2;
     vec![
         Counter::count(text!("scene-ring-coordinators"), coordinators).tone(tone),
-        Counter::count(messages, live().map(|server| server.sent_ids.0.messages).sum())
+        Counter::count(messages, live().map(|server| server.sent_ids.messages).sum())
             .unit(text!("scene-ring-worst-case", count = worst_case)),
     ]
 }

@@ -77,7 +77,7 @@ impl Server {
             sent: [0; 2],
             now: 0,
             check_sequence: 0,
-            checked_at: DisplayOnly(0),
+            checked_at: DisplayOnly::new(0),
             nearest_responder: 0,
             jobs: 0,
             retry_timer: None,
@@ -128,7 +128,7 @@ impl Server {
 
     /// Returns for how long the successor has gone without answering a new check, and after how long it is skipped.
     pub(crate) fn successor_silence(&self, now: Nanos) -> (Nanos, Nanos) {
-        let since_check = now.saturating_sub(self.checked_at.0);
+        let since_check = now.saturating_sub(*self.checked_at);
         let Config { check, timeout, .. } = *self.config;
         if !self.is_successor_confirmed {
             return (since_check, timeout);
@@ -150,7 +150,7 @@ impl Server {
         }
         self.sent[kind] += 1;
         if let Ring::Election(_) = message {
-            self.sent_ids.0.add(token.number);
+            self.sent_ids.add(token.number);
         }
         ctx.send(self.node_after(self.successor_distance), Envelope::Server(message));
     }
@@ -237,7 +237,7 @@ impl Server {
     /// Sends a liveness check to the successor and to every skipped node before it.
     fn send_checks(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.check_sequence += 1;
-        self.checked_at.0 = ctx.elapsed();
+        *self.checked_at = ctx.elapsed();
         self.nearest_responder = self.count();
         for steps in 1..=self.successor_distance.min(self.count() - 1) {
             ctx.send(self.node_after(steps), Envelope::Server(Ring::Check(self.check_sequence)));
@@ -327,7 +327,7 @@ impl Node for Server {
         }
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(&request, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel { .. }) => {}
             Envelope::Server(Ring::Election(token)) => self.handle_election(token, ctx),
             Envelope::Server(Ring::Elected(token)) => self.handle_elected(token, ctx),
             Envelope::Server(Ring::Check(number)) => ctx.send(from, Envelope::Server(Ring::Here(number))),

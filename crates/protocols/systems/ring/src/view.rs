@@ -1,7 +1,7 @@
 //! Node views and metrics of the ring.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
-use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView, localized};
+use netsplit_sim::view::{LaneBand, Body, ClusterView, Detail, Item, Mark, NodeView, localized};
 
 use super::server::Server;
 use netsplit_parts::declare::gauge;
@@ -37,16 +37,16 @@ pub(super) fn node(server: &Server, status: &NodeStatus, detail: Detail) -> Node
     if server.is_participant {
         let retry = server.config.retry;
         let remaining = retry.saturating_sub(status.elapsed.saturating_sub(server.waiting_since));
-        view.items.push(Item::Timer("ring-timer", remaining, retry));
+        view.items.push(Item::Timer { label: "ring-timer", remaining, total: retry });
     }
-    view.items.push(Item::Fact("ring-number", server.number().to_string()));
+    view.items.push(Item::fact("ring-number", server.number().to_string()));
     let follows = server.coordinator.map_or_else(|| localized("phrase-nobody", &[]), name);
-    view.items.push(Item::Fact("ring-follows", follows));
+    view.items.push(Item::fact("ring-follows", follows));
     if detail == Detail::Full {
-        view.items.push(Item::Fact("ring-next", name(server.node_after(server.successor_distance))));
-        view.items.push(Item::Fact("ring-jobs", server.jobs.to_string()));
-        view.items.push(Item::Fact("ring-sent-election", server.sent[0].to_string()));
-        view.items.push(Item::Fact("ring-sent-elected", server.sent[1].to_string()));
+        view.items.push(Item::fact("ring-next", name(server.node_after(server.successor_distance))));
+        view.items.push(Item::fact("ring-jobs", server.jobs.to_string()));
+        view.items.push(Item::fact("ring-sent-election", server.sent[0].to_string()));
+        view.items.push(Item::fact("ring-sent-elected", server.sent[1].to_string()));
     }
     view
 }
@@ -59,7 +59,7 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
                 "phrase-node-number",
                 &[("node", &format_args!("n{}", index + 1)), ("number", &server.number())],
             );
-            view.bands.push(("coordinators", label, server.number()));
+            view.bands.push(LaneBand { lane: "coordinators", label, hue: server.number() });
         }
     }
     let sum = |of: fn(&Server) -> u64| servers.iter().map(|(_, server)| of(server)).sum::<u64>() as f64;

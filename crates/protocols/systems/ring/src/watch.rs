@@ -53,7 +53,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         self.intact_since = if is_intact { self.intact_since.or(Some(self.event)) } else { None };
         let me = node_id.index();
         let server = servers.get(me).copied().filter(|_| up[me])?;
-        let is_stable = self.stability.check_stable(count, up, (me, server.now), server.convergence_time());
+        let is_stable = self.stability.check_stable(count, up, me, server.now, server.convergence_time());
         let state = &mut self.states[me];
         if server.attempt != state.attempt {
             (state.attempt, state.attempt_event) = (server.attempt, self.event);

@@ -53,7 +53,7 @@ use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{
+use netsplit_parts::record::{ServerCount, FormerMessage, 
     Algorithm, Cap, Hues, Invariant, LOAD_BALANCING, Needs, SHARDING, Setup, Start, System, Uses,
 };
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
@@ -76,7 +76,7 @@ static SEARCH: Algorithm = Algorithm {
     semantics: 2,
     pattern: SHARDING,
     other_patterns: &[LOAD_BALANCING],
-    nodes: (1, 2000, 8),
+    nodes: ServerCount { min: 1, max: 2000, default: 8 },
     params: Config::TABLE,
     roles: &[
         NodeRole { id: "root", prefix: "root", tier: 1, client: false },
@@ -85,13 +85,13 @@ static SEARCH: Algorithm = Algorithm {
     ],
     operations: &[Object::SEARCH],
     messages: &concat_kinds::<{ REQUESTS.len() + Scatter::KINDS.len() }>(&[REQUESTS, Scatter::KINDS]),
-    former: &[("Second copy", "Hedged query"), ("Begun", "Query started"), ("Dropped", "Query dropped")],
+    former: &[FormerMessage { name: "Second copy", successor: Some("Hedged query") }, FormerMessage { name: "Begun", successor: Some("Query started") }, FormerMessage { name: "Dropped", successor: Some("Query dropped") }],
     layout: Layout::Tiers,
     hues: Hues::Shards,
     uses: |_| Uses::WORK,
     start: Start { rate: 20.0, params: &[] },
     series: view::Measured::SERIES,
-    lanes: &[("probation", "")],
+    lanes: &["probation"],
     promises,
     invariants: &[
         Invariant::equivalent_to("exact", "best_hits").needs(Needs::Read),
@@ -116,7 +116,7 @@ parameters! {
         timeout: Nanos = duration(0, 0, 60 * SECOND).in_group("answers"),
         /// The percentage of shards that must respond.
         enough: u32 = count(1, 1, 100).in_group("answers"),
-        service: Distribution = distribution(DefaultDistribution::LogNormal(10 * MILLISECOND, 0.5), 3600 * SECOND).in_group("machine"),
+        service: Distribution = distribution(DefaultDistribution::LogNormal { median: 10 * MILLISECOND, sigma: 0.5 }, 3600 * SECOND).in_group("machine"),
         workers: u32 = count(4, 1, 1000).in_group("machine"),
         broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }

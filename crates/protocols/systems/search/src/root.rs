@@ -137,7 +137,7 @@ impl Root {
             hedge_delay: Quantile::new(plan.config.quantile, HEDGE_DELAY_STEP),
             counts: Counts::default(),
             results: Vec::new(),
-            latest: DisplayOnly(None),
+            latest: DisplayOnly::new(None),
             latencies: DisplayOnly::default(),
             plan,
         }
@@ -282,7 +282,7 @@ impl Root {
             search.lost -= 1;
         }
         part.answered = true;
-        part.response.0.get_or_insert((leaf, now.saturating_sub(search.began)));
+        part.response.get_or_insert((leaf, now.saturating_sub(search.began)));
         search.answered += 1;
         search.hits.extend(found.hits);
         search.hits = best(&search.hits, top);
@@ -319,12 +319,12 @@ impl Root {
     fn record_end(&mut self, id: u64, now: Nanos) {
         let Some(search) = self.searches.get(&id) else { return };
         let (parts, latency) = (search.shards.clone(), now.saturating_sub(search.began));
-        self.latest.0 =
+        *self.latest =
             Some(Finished { query: search.query(), shards: parts, latency, ended_at: now, succeeded: None });
-        if self.latencies.0.len() == RECENT_SEARCHES {
-            self.latencies.0.pop_front();
+        if self.latencies.len() == RECENT_SEARCHES {
+            self.latencies.pop_front();
         }
-        self.latencies.0.push_back(latency);
+        self.latencies.push_back(latency);
     }
 
     /// Removes a search and cancels its outstanding queries.
@@ -343,7 +343,7 @@ impl Root {
         let missing: Vec<u32> = if answered == total { Vec::new() } else { search.missing().collect() };
         let has_enough = answered > 0 && answered * 100 >= self.plan.config.enough * total;
         let query = search.query();
-        if let Some(latest) = &mut self.latest.0 {
+        if let Some(latest) = &mut *self.latest {
             latest.succeeded = Some(has_enough);
         }
         if !missing.is_empty() {
@@ -381,7 +381,7 @@ impl Role<Member> for Root {
         self.results.clear();
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.begin(request, ctx),
-            Envelope::Client(ClientMessage::Cancel(client, number, attempt)) => {
+            Envelope::Client(ClientMessage::Cancel { client, number, attempt }) => {
                 let is_canceled = |search: &Search| {
                     let request = &search.request;
                     (request.client, request.operation.number, request.attempt) == (client, number, attempt)

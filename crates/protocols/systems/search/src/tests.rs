@@ -1,6 +1,7 @@
 //! Unit tests: the cost of a search, published tail latencies, and correct results under random faults.
 
 use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::distribution::MixtureComponent;
 use netsplit_sim::Simulation;
 use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
@@ -26,7 +27,7 @@ fn baseline() -> SetupBuilder {
 /// A service time of 1 s for one query in `one_in`, and 10 ms for the rest.
 fn slow(one_in: f64) -> Value {
     let (usual, long) = (Distribution::Constant(10 * MILLISECOND), Distribution::Constant(SECOND));
-    Value::Distribution(Distribution::Mixture(vec![(1.0 - 1.0 / one_in, usual), (1.0 / one_in, long)]))
+    Value::Distribution(Distribution::Mixture(vec![MixtureComponent { weight: 1.0 - 1.0 / one_in, distribution: usual }, MixtureComponent { weight: 1.0 / one_in, distribution: long }]))
 }
 
 fn crash(leaves: &[u32], host: bool) -> Fault {
@@ -41,10 +42,10 @@ fn completions(observations: Vec<Observation>) -> Vec<(Nanos, Outcome)> {
     let mut results = Vec::new();
     for observation in observations {
         match observation.kind {
-            ObservationKind::Invoke(operation, _) => {
+            ObservationKind::Invoke { operation, .. } => {
                 open.insert((observation.node, operation.number), observation.time);
             }
-            ObservationKind::Complete(number, outcome, _) => {
+            ObservationKind::Complete { number, outcome, .. } => {
                 results.push((
                     observation.time - open.remove(&(observation.node, number)).expect("begun"),
                     outcome,
@@ -163,7 +164,7 @@ fn hedged_and_tied_requests_cut_the_tail() {
     // With queueing, only the leaf that is free first does the work.
     let [short, long] = [10, 200].map(|ms| Distribution::Constant(ms * MILLISECOND));
     let busy =
-        || Value::Distribution(Distribution::Mixture(vec![(0.95, short.clone()), (0.05, long.clone())]));
+        || Value::Distribution(Distribution::Mixture(vec![MixtureComponent { weight: 0.95, distribution: short.clone() }, MixtureComponent { weight: 0.05, distribution: long.clone() }]));
     let (off, _) = tail("off", busy(), 1);
     let (tied, work) = tail("tied", busy(), 1);
     assert!((tied as f64) < 0.9 * off as f64 && work < 1.1, "{off} {tied} {work}");

@@ -2,7 +2,7 @@
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{
+use netsplit_sim::view::{NodeBadge, HashStep, LaneBand, WorkQueue, 
     Body, Cell, ClusterView, Detail, Group, Item, KeyLocation, KeyRange, NodeView, Partitioning, ServerShare,
     Text, localized,
 };
@@ -64,8 +64,8 @@ pub(super) fn root(root: &Root, _: &NodeStatus, detail: Detail) -> NodeView {
     if detail == Detail::Dot {
         return view;
     }
-    view.items.push(Item::Fact("search-open", root.searches.len().to_string()));
-    view.items.push(Item::Fact("search-partial-answers", root.counts.partial.to_string()));
+    view.items.push(Item::fact("search-open", root.searches.len().to_string()));
+    view.items.push(Item::fact("search-partial-answers", root.counts.partial.to_string()));
     let oldest = root.searches.iter().next().filter(|(_, search)| search.shards.len() <= MAX_SHARD_CELLS);
     if let Some((_, search)) = oldest {
         let cell = |(shard, answered): (u32, bool)| Cell {
@@ -74,7 +74,7 @@ pub(super) fn root(root: &Root, _: &NodeStatus, detail: Detail) -> NodeView {
             solid: answered,
         };
         let parts = (0..).zip(search.shards.iter().map(|part| part.answered));
-        view.items.push(Item::Cells("search-shards", parts.map(cell).collect()));
+        view.items.push(Item::Cells { label: "search-shards", cells: parts.map(cell).collect() });
     }
     view.items.extend(straggler_text(root).map(Item::Line));
     if detail == Detail::Full {
@@ -84,7 +84,7 @@ pub(super) fn root(root: &Root, _: &NodeStatus, detail: Detail) -> NodeView {
             ("search-questions", root.counts.queries),
             ("search-copies", root.counts.copies),
         ] {
-            view.items.push(Item::Fact(label, count.to_string()));
+            view.items.push(Item::fact(label, count.to_string()));
         }
     }
     view
@@ -97,11 +97,11 @@ pub(super) fn leaf(leaf: &Leaf, status: &NodeStatus, detail: Detail) -> NodeView
         return view;
     }
     view.caption = localized("phrase-shard", &[("shard", &(leaf.shard + 1))]);
-    view.items.push(Item::Queue(status.busy, status.waiting, 0));
-    view.items.push(Item::Fact("search-documents", leaf.index().documents.to_string()));
-    view.items.push(Item::Fact("search-served", leaf.served.to_string()));
+    view.items.push(Item::Queue(WorkQueue { in_service: status.busy, waiting: status.waiting, limit: None }));
+    view.items.push(Item::fact("search-documents", leaf.index().documents.to_string()));
+    view.items.push(Item::fact("search-served", leaf.served.to_string()));
     if detail == Detail::Full {
-        view.items.push(Item::Fact("search-stopped", leaf.canceled.to_string()));
+        view.items.push(Item::fact("search-stopped", leaf.canceled.to_string()));
     }
     view
 }
@@ -144,7 +144,7 @@ impl Overview for Member {
         };
         ClusterView {
             bands: on_probation()
-                .map(|(index, leaf)| ("probation", format!("n{index}"), leaf.shard + 1))
+                .map(|(index, leaf)| LaneBand { lane: "probation", label: format!("n{index}"), hue: leaf.shard + 1 })
                 .collect(),
             values: measured.values(),
             partitioning: Partitioning {
@@ -156,7 +156,7 @@ impl Overview for Member {
                 .filter(|_| root.plan.shards.len() <= MAX_SHARD_GROUPS)
                 .map(group)
                 .collect(),
-            badges: on_probation().map(|(index, _)| (index, "left_out")).collect(),
+            badges: on_probation().map(|(index, _)| NodeBadge { node: index, id: "left_out" }).collect(),
             latest_decision: straggler_text(root),
             ..ClusterView::default()
         }
@@ -173,7 +173,7 @@ impl Overview for Member {
         let text: Vec<&str> =
             text.iter().map(|word| netsplit_parts::corpus::WORDS[usize::from(*word)]).collect();
         Some(KeyLocation {
-            hash: vec![("search-shard", (shard + 1).to_string()), ("search-text", text.join(" "))],
+            hash: vec![HashStep { label: "search-shard", value: (shard + 1).to_string() }, HashStep { label: "search-text", value: text.join(" ") }],
             owner: leaves.next(),
             replicas: leaves.collect(),
             route: vec![Text::new("search-way")],

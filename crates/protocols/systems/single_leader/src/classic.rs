@@ -18,7 +18,7 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::host::build_hosted;
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{Algorithm, Setup};
+use netsplit_parts::record::{ServerCount, Algorithm, Setup};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// Asynchronous primary-backup: acknowledges a write once it is on the primary's disk.
@@ -35,9 +35,9 @@ pub(crate) static ASYNCHRONOUS: Algorithm = Algorithm {
 pub(crate) static SYNCHRONOUS: Algorithm = Algorithm {
     id: "sync_primary_backup",
     semantics: 2,
-    message_prefix: "primary_backup",
-    superseded_by: SINGLE_LEADER.id,
-    nodes: (1, 15, 3),
+    message_prefix: Some("primary_backup"),
+    superseded_by: Some(SINGLE_LEADER.id),
+    nodes: ServerCount { min: 1, max: 15, default: 3 },
     params: Config::TABLE,
     leader: netsplit_parts::record::Leader::Marked("server"),
     messages: &concat_kinds::<{ REQUESTS.len() + ReplicationMessage::KINDS.len() }>(&[
@@ -45,7 +45,7 @@ pub(crate) static SYNCHRONOUS: Algorithm = Algorithm {
         ReplicationMessage::KINDS,
     ]),
     series: view::Measured::SERIES,
-    lanes: &[("primaries", "")],
+    lanes: &["primaries"],
     promises: |_| promises(true),
     node_params: &[NodeParams::all("server")],
     build: build_on_demand!(|setup| build(setup, true)),

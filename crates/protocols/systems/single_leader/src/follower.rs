@@ -72,7 +72,7 @@ impl Server {
         let AppendPosition { after, after_epoch, total, .. } = position;
         self.learn_leader_position(LeaderPosition { epoch: position.epoch, length: total });
         self.last_leader_contact = ctx.elapsed();
-        self.last_heartbeat.0 = ctx.elapsed();
+        *self.last_heartbeat = ctx.elapsed();
         if !self.rules.is_classic {
             // The leader is not silent, and new entries would outdate the position that this server has reported.
             self.poll.take_if(|poll| !poll.is_manual);
@@ -155,7 +155,7 @@ impl Server {
             return self.waiting_reads.push((request, deadline));
         }
         if self.applied < index {
-            self.stale_read.0 = Some((request.client, request.operation.number));
+            *self.stale_read = Some((request.client, request.operation.number));
         }
         self.answer_read(&request, ctx);
     }

@@ -132,7 +132,7 @@ impl Server {
         let before = self.durable;
         self.durable = before.max(index);
         if self.pending_writes.keys().next().is_some_and(|oldest| *oldest > before) {
-            self.waiting_since.0 = ctx.elapsed();
+            *self.waiting_since = ctx.elapsed();
         }
         if !self.rules.is_classic {
             if self.rules.fallback > 0 && self.waits_for_followers {
@@ -331,8 +331,8 @@ impl Server {
         for (index, request) in committed {
             if let Some(entry) = self.log.get(index as usize - 1) {
                 self.acknowledged.insert(index, *entry);
-                self.last_acknowledged.0 = index;
-                self.waiting_since.0 = ctx.elapsed();
+                *self.last_acknowledged = index;
+                *self.waiting_since = ctx.elapsed();
             }
             let session = if self.rules.is_classic { 0 } else { session_token(self.epoch, index) };
             reply(&request, Answer::Ok(None), session, ctx);

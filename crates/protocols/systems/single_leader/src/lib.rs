@@ -48,11 +48,11 @@ pub use server::{Server, Timer};
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Readers, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
-use netsplit_parts::declare::{concat_kinds, count, duration, message_kind, switch};
+use netsplit_parts::declare::{concat_kinds, count, duration, switch};
 use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{Algorithm, Cap, Invariant, Needs, Setup, System};
+use netsplit_parts::record::{ProductName, Algorithm, Cap, Invariant, Needs, Setup, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// Everything that this crate registers.
@@ -80,7 +80,7 @@ pub static SINGLE_LEADER: Algorithm = Algorithm {
     nodes: netsplit_parts::ranges::SINGLE_LEADER_NODES,
     params: Config::TABLE,
     aliases: aliases::ALIASES,
-    products: &[("postgres", "postgres_local"), ("postgresql", "postgres_local"), ("mysql", "alone")],
+    products: &[ProductName { name: "postgres", preset: Some("postgres_local") }, ProductName { name: "postgresql", preset: Some("postgres_local") }, ProductName { name: "mysql", preset: Some("alone") }],
     leader: netsplit_parts::record::Leader::Marked("server"),
     presets: presets::PRESETS,
     messages: &concat_kinds::<{ REQUESTS.len() + ReplicationMessage::KINDS.len() + 1 }>(&[
@@ -89,7 +89,7 @@ pub static SINGLE_LEADER: Algorithm = Algorithm {
         &[CANCEL],
     ]),
     series: view::Measured::SERIES,
-    lanes: &[("primaries", "")],
+    lanes: &["primaries"],
     actions: &[ActionKind::on_server("promote"), ActionKind::on_server("demote")],
     promises,
     invariants: &[
@@ -106,7 +106,7 @@ pub static SINGLE_LEADER: Algorithm = Algorithm {
 };
 
 /// The appearance of a client's cancel request.
-const CANCEL: MessageKind = message_kind("Cancel", Role::Client, Shape::HollowTriangle);
+const CANCEL: MessageKind = MessageKind::new("Cancel", Role::Client, Shape::HollowTriangle);
 
 parameters! {
     /// Settings of a server.

@@ -71,7 +71,7 @@ messages! {
         /// From the leader: the next entries.
         Replicate(AppendPosition, Arc<[Entry]>): Append Square,
         /// From the leader: a heartbeat without entries.
-        Heartbeat(AppendPosition): Append HollowSquare,
+        Heartbeat(AppendPosition): Append HollowSquare (heartbeat),
         /// From a follower: its position, and whether the last message matched its log.
         Ack {
             epoch: u64,

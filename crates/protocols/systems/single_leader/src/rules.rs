@@ -25,14 +25,14 @@ pub(crate) struct Rules {
     pub(super) uses_priority: bool,
     pub(super) confirm: Confirm,
     ack_policy: AckPolicy,
-    /// The timeout for falling back to asynchronous replication; 0: never (ns).
+    /// The timeout for falling back to asynchronous replication; 0: never.
     pub(super) fallback: Nanos,
     pub(super) commit: Commit,
     /// Whether an acknowledgment waits for the leader's own sync.
     pub(super) waits_for_local_sync: bool,
-    /// The WAL writer's period (ns).
+    /// The WAL writer's period.
     pub(super) wal_writer_delay: Nanos,
-    /// A follower that makes no progress for this long is disconnected; 0: never (ns).
+    /// A follower that makes no progress for this long is disconnected; 0: never.
     pub(super) wal_sender_timeout: Nanos,
     pub(super) full_disk: FullDisk,
     /// A successor first makes the others reject the old epoch, and only then compares logs.
@@ -47,7 +47,7 @@ pub(crate) struct Rules {
     pub(super) max_lag_time: Option<Nanos>,
     pub(super) fencing: Fencing,
     pub(super) reads: Reads,
-    /// The time that a follower needs to apply one write (ns).
+    /// The time that a follower needs to apply one write.
     pub(super) apply_time: Nanos,
     pub(super) service: Nanos,
     pub(super) broken: PlantedBug,

@@ -158,10 +158,10 @@ impl Server {
             applied: 0,
             values: Map::new(),
             acknowledged: Map::new(),
-            last_acknowledged: DisplayOnly(0),
-            last_heartbeat: DisplayOnly(0),
-            crashed_as_leader: DisplayOnly(false),
-            waiting_since: DisplayOnly(0),
+            last_acknowledged: DisplayOnly::new(0),
+            last_heartbeat: DisplayOnly::new(0),
+            crashed_as_leader: DisplayOnly::new(false),
+            waiting_since: DisplayOnly::new(0),
             unconfirmed_reads: Map::new(),
             written: 0,
             flush_scheduled: false,
@@ -186,8 +186,8 @@ impl Server {
             lost: 0,
             last_loss: None,
             discarded_after_read: 0,
-            discarded: DisplayOnly(None),
-            stale_read: DisplayOnly(None),
+            discarded: DisplayOnly::new(None),
+            stale_read: DisplayOnly::new(None),
         }
     }
 
@@ -311,9 +311,9 @@ impl Server {
         if keep < self.log.len() as u64 {
             let positions = keep..self.log.len() as u64;
             let entries = self.log.slice(keep as usize, self.log.len()).into();
-            self.discarded.0 = Some(Discarded { at: ctx.elapsed(), positions, entries });
+            *self.discarded = Some(Discarded { at: ctx.elapsed(), positions, entries });
         }
-        self.last_acknowledged.0 = self.last_acknowledged.0.min(keep);
+        *self.last_acknowledged = self.last_acknowledged.min(keep);
         self.log.truncate(keep as usize);
         if keep < self.applied {
             self.applied = 0;
@@ -352,7 +352,7 @@ impl Node for Server {
             return;
         }
         self.recall(disk);
-        self.crashed_as_leader.0 = false;
+        *self.crashed_as_leader = false;
         if ctx.incarnation() == 0 && self.me.0 == 0 {
             self.promote(ctx);
         } else if ctx.incarnation() == 0 {
@@ -370,7 +370,7 @@ impl Node for Server {
     }
 
     fn keep_display_state(&mut self, crashed: Self) {
-        self.crashed_as_leader.0 = crashed.leads() || crashed.crashed_as_leader.0;
+        *self.crashed_as_leader = crashed.leads() || *crashed.crashed_as_leader;
         self.last_acknowledged = crashed.last_acknowledged;
     }
 
@@ -379,7 +379,7 @@ impl Node for Server {
         self.was_leader = disk.was_leader && !self.rules.is_classic;
         self.log = disk.log.clone();
         self.caught_up_at = disk.caught_up_at;
-        self.last_acknowledged.0 = self.last_acknowledged.0.min(self.log.len() as u64);
+        *self.last_acknowledged = self.last_acknowledged.min(self.log.len() as u64);
         self.written = self.log.len() as u64;
         self.applied = 0;
         self.values.clear();
@@ -390,7 +390,7 @@ impl Node for Server {
     fn receive(&mut self, from: NodeId, message: Envelope<ReplicationMessage>, ctx: &mut Ctx<'_, Self>) {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
-            Envelope::Client(ClientMessage::Cancel(client, number, _)) => self.cancel(client, number, ctx),
+            Envelope::Client(ClientMessage::Cancel { client, number, .. }) => self.cancel(client, number, ctx),
             Envelope::Client(ClientMessage::Reply(_)) => {}
             Envelope::Server(ReplicationMessage::Replicate(position, entries)) => {
                 self.handle_leader_message(from, position, &entries, ctx)

@@ -5,8 +5,8 @@ use std::cmp::Reverse;
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::{Map, Set};
-use netsplit_sim::time::SECOND;
-use netsplit_sim::view::{
+use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::view::{LaneBand, PeerState, TableRow, 
     Body, Cell, ClusterView, Detail, Item, Mark, NodeView, Remedy, StoredData, Text, UnsafeWrites, localized,
 };
 
@@ -21,8 +21,8 @@ use netsplit_parts::names;
 
 /// The number of log entries that are displayed.
 const VISIBLE_ENTRIES: usize = 8;
-/// How long discarded entries stay on display (ns).
-const LOSS_VISIBLE_FOR: u64 = 5 * SECOND;
+/// How long discarded entries stay on display.
+const LOSS_VISIBLE_FOR: Nanos = 5 * SECOND;
 const MAX_VISIBLE_LOST: u64 = 4;
 
 measures! {
@@ -65,13 +65,13 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
         hue: entry.epoch as u32,
         solid: (index as u64) < solid_entries,
     });
-    view.items.push(Item::Cells("log", cells.collect()));
+    view.items.push(Item::Cells { label: "log", cells: cells.collect() });
     if status.up {
         view.items.push(Item::UnsafeWrites(unsafe_writes(server, status, solid_entries)));
     }
-    view.items.push(Item::Fact("sl-writes", length.to_string()));
+    view.items.push(Item::fact("sl-writes", length.to_string()));
     if status.up && !is_classic {
-        view.items.push(Item::Fact("sl-applied", server.applied.to_string()));
+        view.items.push(Item::fact("sl-applied", server.applied.to_string()));
         if is_leader && server.required_confirmations() > 0 {
             let needed = server.required_confirmations();
             let awaited = if server.waits_for_followers {
@@ -79,27 +79,27 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
             } else {
                 localized("phrase-no-longer-waits", &[])
             };
-            view.items.push(Item::Fact("sl-awaited", awaited));
+            view.items.push(Item::fact("sl-awaited", awaited));
         }
         if !is_leader && server.rules.auto_failover {
             let silence = status.elapsed.saturating_sub(server.last_leader_contact);
             let remaining = server.rules.failover_timeout.saturating_sub(silence);
-            view.items.push(Item::Timer("failover", remaining, server.rules.failover_timeout));
+            view.items.push(Item::Timer { label: "failover", remaining, total: server.rules.failover_timeout });
         }
     }
     if status.up {
-        view.items.push(Item::Fact("sl-lost", server.lost.to_string()));
+        view.items.push(Item::fact("sl-lost", server.lost.to_string()));
     }
     if detail == Detail::Full {
         let rows = server.followers.iter().map(|(peer, follower)| {
-            (*peer, localized("phrase-stored", &[("number", &follower.confirmed)]), 0)
+            PeerState { node: *peer, state: localized("phrase-stored", &[("number", &follower.confirmed)]), hue: 0 }
         });
-        view.items.push(Item::Matrix("sl-followers", rows.collect()));
+        view.items.push(Item::Matrix { label: "sl-followers", peers: rows.collect() });
         let rows = server
             .values
             .iter()
-            .map(|(key, value)| (names::format_key(*key), names::format_value(*value), 0));
-        view.items.push(Item::Table("values", rows.collect()));
+            .map(|(key, value)| TableRow { name: names::format_key(*key), value: names::format_value(*value), hue: 0 });
+        view.items.push(Item::Table { label: "values", rows: rows.collect() });
     }
     view
 }
@@ -131,14 +131,10 @@ impl Overview for Server {
         let mut view = ClusterView::default();
         for (index, server) in servers {
             if server.leads() && up[*index] {
-                view.bands.push((
-                    "primaries",
-                    localized(
+                view.bands.push(LaneBand { lane: "primaries", label: localized(
                         "phrase-node-epoch",
                         &[("node", &format_args!("n{}", index + 1)), ("epoch", &server.epoch)],
-                    ),
-                    server.epoch as u32,
-                ));
+                    ), hue: server.epoch as u32 });
             }
         }
         let longest_log = servers.iter().map(|(_, server)| server.log.len() as u64).max().unwrap_or(0);

@@ -15,9 +15,9 @@ use super::server::{AfterSync, Server, Timer};
 pub(super) const COMMIT_BYTES: u64 = 128;
 /// Commits in one 8 kB page of WAL.
 const COMMITS_PER_PAGE: u64 = 8192 / COMMIT_BYTES;
-/// MySQL checks this often whether a full disk has room again (ns).
+/// MySQL checks this often whether a full disk has room again.
 const FULL_DISK_RETRY: Nanos = 60 * SECOND;
-/// A supervisor restarts a server this long after it panicked (ns).
+/// A supervisor restarts a server this long after it panicked.
 const RESTART_DELAY: Nanos = 5 * SECOND;
 
 impl Server {

@@ -141,7 +141,7 @@ impl Account {
         outbox.record(Event::Pay { to, amount });
         outbox.send(
             to,
-            Message::Transfer(Transfer { amount, sent_after: DisplayOnly(self.latest_snapshot()) }),
+            Message::Transfer(Transfer { amount, sent_after: DisplayOnly::new(self.latest_snapshot()) }),
         );
     }
 

@@ -15,7 +15,7 @@ mod watch;
 use netsplit_parts::declare::{concat_kinds, duration, real, switch};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::process::{self, LINK_KINDS, invariant, promise_if};
-use netsplit_parts::record::{Algorithm, Setup, System};
+use netsplit_parts::record::{ServerCount, Algorithm, Setup, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::Simulation;
 use netsplit_sim::declare::{Promise, Settings};
@@ -49,7 +49,7 @@ static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 static CHANDY_LAMPORT: Algorithm = Algorithm {
     id: "snapshots",
     semantics: 2,
-    nodes: (2, MAX_NODES as u32, 3),
+    nodes: ServerCount { min: 2, max: MAX_NODES as u32, default: 3 },
     params: Config::TABLE,
     messages: &concat_kinds::<{ LINK_KINDS.len() + Message::KINDS.len() }>(&[LINK_KINDS, Message::KINDS]),
     series: view::Metrics::SERIES,

@@ -2,7 +2,7 @@
 
 use netsplit_parts::narration::{NarrationContext, Narrator, Progress, Reason};
 use netsplit_parts::process::Host;
-use netsplit_parts::process::narration::{Group, decide};
+use netsplit_parts::process::narration::{CutLinks, Group, decide};
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::view::Text;
 
@@ -16,7 +16,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let (group, hosts) = (Group::new(context), context.nodes::<Host<Account>>());
     let snapshot = latest_snapshot(hosts);
     let awaited = match group.worst_cut() {
-        Some((node, _)) if group.stopped().is_empty() => vec![node],
+        Some(CutLinks { node, .. }) if group.stopped().is_empty() => vec![node],
         _ => group.stopped(),
     };
     if awaited.is_empty() {

@@ -53,13 +53,13 @@ pub(crate) fn node(account: &Account, detail: Detail) -> NodeView {
         return view;
     }
     view.caption = account.balance.to_string();
-    view.items.push(Item::Fact("snapshots-balance", account.balance.to_string()));
+    view.items.push(Item::fact("snapshots-balance", account.balance.to_string()));
     if let Some(recording) = recording {
         view.items.extend([
-            Item::Fact("snapshots-latest", account.latest_snapshot().to_string()),
-            Item::Fact("snapshots-recorded-balance", recording.balance.to_string()),
-            Item::Fact("snapshots-recorded-channels", (recording.total() - recording.balance).to_string()),
-            Item::Fact("snapshots-open-channels", recording.open_channels().to_string()),
+            Item::fact("snapshots-latest", account.latest_snapshot().to_string()),
+            Item::fact("snapshots-recorded-balance", recording.balance.to_string()),
+            Item::fact("snapshots-recorded-channels", (recording.total() - recording.balance).to_string()),
+            Item::fact("snapshots-open-channels", recording.open_channels().to_string()),
         ]);
     }
     view

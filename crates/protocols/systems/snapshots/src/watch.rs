@@ -20,9 +20,9 @@ pub(crate) struct Watch {
 impl Watch {
     fn check(&mut self, node: NodeId, event: Event, node_count: usize) -> Option<Violation> {
         match event {
-            Event::Receive { from, transfer, received_after } if transfer.sent_after.0 > received_after => {
+            Event::Receive { from, transfer, received_after } if *transfer.sent_after > received_after => {
                 let text = Text::new("snapshots-breach-cut")
-                    .with("snapshot", transfer.sent_after.0)
+                    .with("snapshot", *transfer.sent_after)
                     .with("amount", transfer.amount)
                     .with("node", node)
                     .with("sender", from);

@@ -53,7 +53,7 @@ pub struct ActiveTxn {
     pub(super) pending_read: Option<Arc<[u64]>>,
     /// The commit request, once it has arrived.
     pub(super) request: Option<Arc<CommitRequest>>,
-    /// The lowest allowed commit timestamp: `TT.now().latest` when the commit request arrived (ns).
+    /// The lowest allowed commit timestamp: `TT.now().latest` when the commit request arrived.
     min_timestamp: Nanos,
     /// The clock at that moment.
     arrived: DisplayOnly<Option<Reading>>,
@@ -76,7 +76,7 @@ impl ActiveTxn {
             pending_read: None,
             request: None,
             min_timestamp: 0,
-            arrived: DisplayOnly(None),
+            arrived: DisplayOnly::new(None),
             prepare_votes: Vec::new(),
             last_active,
             outcome_waiters: Vec::new(),
@@ -93,11 +93,11 @@ impl ActiveTxn {
 /// A leader's volatile state, which lasts for one term of leadership.
 #[derive(Clone, Debug, Default)]
 pub struct LeaderState {
-    /// The highest timestamp that it has assigned or promised not to assign (ns).
+    /// The highest timestamp that it has assigned or promised not to assign.
     pub(crate) last_timestamp: Nanos,
     pub(crate) locks: Locks,
     pub active: Map<Txn, ActiveTxn>,
-    /// The timestamps of commits that are not visible yet (ns). Used only for display.
+    /// The timestamps of commits that are not visible yet. Used only for display.
     pub(crate) commit_timestamps: Map<Txn, Nanos>,
     tickets_issued: u64,
     /// When it last advanced its followers' safe time (ns of elapsed time).
@@ -287,7 +287,7 @@ impl Replica {
         active.request = Some(Arc::clone(&request));
         active.last_active = elapsed;
         active.min_timestamp = event.now.latest;
-        active.arrived.0 = Some(Reading::of(event));
+        *active.arrived = Some(Reading::of(event));
         active.stage = Stage::Locking;
         leader_state.locks.needs_review = true;
         if active.ticket == request.ticket
@@ -381,12 +381,12 @@ impl Replica {
         }
         active.stage = Stage::Committing;
         let now = Reading::of(event);
-        let arrived = active.arrived.0.unwrap_or(now);
+        let arrived = active.arrived.unwrap_or(now);
         let timestamp = leader_state.assign_timestamp(min_timestamp);
         leader_state.commit_timestamps.insert(txn, timestamp);
         let record = Record { txn, kind: RecordKind::Commit, at: timestamp, request };
         self.propose(&record, event);
-        self.recent.0.start_commit(&record, self.core.proposed(), arrived, now);
+        self.recent.start_commit(&record, self.core.proposed(), arrived, now);
     }
 
     /// Tells the coordinator that the prepare record has been replicated.

@@ -15,7 +15,7 @@ const MAX_PROPOSAL_TIMES: usize = 64;
 pub struct Vote {
     /// The node that received the vote.
     pub(crate) to: NodeId,
-    /// When the vote expires (ns).
+    /// When the vote expires.
     pub(crate) end: Nanos,
 }
 
@@ -23,14 +23,14 @@ pub struct Vote {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Lease {
     pub vote: Option<Vote>,
-    /// When each vote for this replica expires, including its own (ns).
+    /// When each vote for this replica expires, including its own.
     vote_expiry: Map<NodeId, Nanos>,
-    /// When it started asking for votes (ns).
+    /// When it started asking for votes.
     requested_at: Option<Nanos>,
-    /// When it won a majority (ns), or `None` without a lease.
+    /// When it won a majority, or `None` without a lease.
     pub start: Option<Nanos>,
-    /// The proposal time of each recent slot (ns).
-    proposal_times: Map<u64, Nanos>,
+    /// The proposal time of each recent slot.
+    proposal_times: Map<Nanos, Nanos>,
 }
 
 impl Lease {
@@ -39,7 +39,7 @@ impl Lease {
         self.vote.is_none_or(|vote| vote.to == node || now.after(vote.end))
     }
 
-    /// When the lease expires: the time until which a majority of `nodes` has voted for it (ns).
+    /// When the lease expires: the time until which a majority of `nodes` has voted for it.
     pub(crate) fn end(&self, nodes: u32) -> Nanos {
         let mut ends: Vec<Nanos> = self.vote_expiry.values().copied().collect();
         small::sort(&mut ends);

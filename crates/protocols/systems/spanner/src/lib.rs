@@ -47,7 +47,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Hosted, library_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{
+use netsplit_parts::record::{NodeZone, ServerCount, 
     Algorithm, Hues, Invariant, Leader, Needs, REPLICATION, SHARDING, Setup, System, TRANSACTIONS, Uses,
 };
 use netsplit_parts::truetime::TrueTime;
@@ -82,7 +82,7 @@ pub static SPANNER: Algorithm = Algorithm {
     semantics: 5,
     pattern: REPLICATION,
     other_patterns: &[SHARDING, TRANSACTIONS],
-    nodes: (3, 9, 3),
+    nodes: ServerCount { min: 3, max: 9, default: 3 },
     params: Config::TABLE,
     leader: Leader::Marked("server"),
     operations: &[Object::LISTS],
@@ -90,7 +90,7 @@ pub static SPANNER: Algorithm = Algorithm {
     hues: Hues::Shards,
     uses: |_| Uses { clock: true, ..Uses::DATA },
     series: server::Measured::SERIES,
-    lanes: &[("leaders", ""), ("commit_wait", "")],
+    lanes: &["leaders", "commit_wait"],
     promises,
     invariants: &[
         Invariant::implied_by("strict_serializable", "timestamps_rise"),
@@ -181,7 +181,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         (meta, Member::Server(Server::new(config, *server, setup.nodes)))
     });
     // A client reads from a server in its own zone, if there is one.
-    let zone = |name: String| setup.zones.iter().find(|(node, _)| *node == name).map(|(_, zone)| *zone);
+    let zone = |name: String| setup.zones.iter().find(|NodeZone { node, .. }| *node == name).map(|NodeZone { zone, .. }| *zone);
     let home = |client: u32| {
         let client_zone = zone(format!("c{}", client + 1));
         let local_server = servers

@@ -25,7 +25,7 @@ use netsplit_parts::truetime::{Daemon, Interval, TrueTime};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Stage {
-    /// Read-only, at this timestamp (ns). With `None`, the leader of its only group chooses the timestamp.
+    /// Read-only, at this timestamp. With `None`, the leader of its only group chooses the timestamp.
     Snapshot(Option<Nanos>),
     /// Acquiring read locks.
     Reading,
@@ -73,7 +73,7 @@ pub struct Library {
     /// Each client's server for reads that do not need the leader.
     local_replicas: Arc<[NodeId]>,
     pub(super) recent: DisplayOnly<ClientEvents>,
-    /// The TrueTime interval and the local clock reading when it last chose a read timestamp (ns).
+    /// The TrueTime interval and the local clock reading when it last chose a read timestamp.
     pub(super) last_reading: DisplayOnly<Option<(Interval, Nanos)>>,
 }
 
@@ -150,7 +150,7 @@ impl Library {
             pending: Map::new(),
             local_replicas,
             recent: DisplayOnly::default(),
-            last_reading: DisplayOnly(None),
+            last_reading: DisplayOnly::new(None),
         }
     }
 
@@ -183,7 +183,7 @@ impl Library {
             contacted: Vec::new(),
             timeouts: 0,
             redirects: 0,
-            started: DisplayOnly(ctx.elapsed()),
+            started: DisplayOnly::new(ctx.elapsed()),
         };
         self.pending.insert(number, pending);
         if request.timeout > 0 {
@@ -205,7 +205,7 @@ impl Library {
             // For a strong read within one group, the leader chooses the timestamp.
             let timestamp = if read_groups.len() > 1 || !reads_latest {
                 let now = self.daemon.now(&self.time, ctx);
-                self.last_reading.0 = Some((now, ctx.clock()));
+                *self.last_reading = Some((now, ctx.clock()));
                 Some(now.latest.saturating_sub(self.config.staleness))
             } else {
                 None
@@ -280,9 +280,9 @@ impl Library {
     /// Finishes a transaction and replies to the client. `timestamp` is its commit or read timestamp, if known.
     fn finish(&mut self, number: u64, timestamp: Option<Nanos>, ctx: &mut Context<'_>) {
         if let Some(pending) = self.pending.remove(&number) {
-            let (from, until, steps) = (pending.started.0, ctx.elapsed(), Arc::clone(&pending.steps));
-            self.recent.0.finished = Some(Finished { number, steps, from, until, timestamp });
-            self.recent.0.ended(Period {
+            let (from, until, steps) = (*pending.started, ctx.elapsed(), Arc::clone(&pending.steps));
+            self.recent.finished = Some(Finished { number, steps, from, until, timestamp });
+            self.recent.ended(Period {
                 from,
                 until,
                 outcome: RequestOutcome::answered_after(until - from),
@@ -408,8 +408,8 @@ impl Role<Member> for Library {
             }
             Timer::OperationTimeout(number) => {
                 let Some(pending) = self.pending.remove(&number) else { return };
-                self.recent.0.ended(Period {
-                    from: pending.started.0,
+                self.recent.ended(Period {
+                    from: *pending.started,
                     until: ctx.elapsed(),
                     outcome: RequestOutcome::TimedOut,
                 });

@@ -15,7 +15,7 @@ pub(crate) const GROUPS: usize = 8;
 /// One attempt at a transaction. Older transactions sort first, and a retry keeps its age.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Txn {
-    /// When it began, by its client's clock (ns).
+    /// When it began, by its client's clock.
     pub(crate) birth: Nanos,
     /// Its client: 1 for c1.
     pub(crate) client: u32,
@@ -74,7 +74,7 @@ messages! {
         /// To a client: this replica is not the leader. Names the leader, if known.
         NotLeader(Txn, u32, Option<NodeId>): Client HollowTriangle "Not the leader",
         /// Client to leader: the transaction is still active.
-        KeepAlive(Txn, u32): Client HollowSquare "Keep alive",
+        KeepAlive(Txn, u32): Client HollowSquare "Keep alive" (heartbeat),
         /// Client to each participant's leader: commit this plan.
         Commit(Txn, u32, Arc<CommitRequest>): VoteRequest Diamond,
         /// To the coordinator: `(transaction, coordinator group, the group that has prepared, prepare timestamp)`.
@@ -101,7 +101,7 @@ messages! {
         SafeTimeRequest(u32, Nanos): Gossip Circle "Ask for safe time",
         /// To a replica: (group, ballot, slot, timestamp). The log is chosen up to the slot, and later
         /// records will have higher timestamps.
-        SafeTime(u32, u64, u64, Nanos): Append HollowSquare "Safe time",
+        SafeTime(u32, u64, u64, Nanos): Append HollowSquare "Safe time" (heartbeat),
     }
 }
 

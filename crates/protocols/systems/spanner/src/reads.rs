@@ -25,7 +25,7 @@ pub(crate) enum Reader {
 /// A read that waits for safe time.
 #[derive(Clone, Debug)]
 pub(crate) struct PendingRead {
-    /// The read timestamp (ns).
+    /// The read timestamp.
     pub at: Nanos,
     pub reader: Reader,
     /// When this replica last tried to advance safe time for this read (ns of elapsed time).
@@ -98,7 +98,7 @@ impl Replica {
     }
 
     /// Serves the reads that are safe, and advances safe time for the rest. Returns the delay until it should
-    /// run again (ns).
+    /// run again.
     pub(super) fn serve_reads(&mut self, event: &mut EventContext<'_, '_>) -> Option<Nanos> {
         let (is_leader, elapsed) = (self.leads(event), event.ctx.elapsed());
         let mut next_delay: Option<Nanos> = None;

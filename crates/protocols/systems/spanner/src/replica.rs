@@ -52,10 +52,10 @@ pub struct Replica {
     pub(super) stale_filter: StaleFilter,
     /// Reads that wait for safe time.
     pub(crate) reads: Vec<PendingRead>,
-    /// The highest timestamp at which it has served a read (ns).
+    /// The highest timestamp at which it has served a read.
     pub(crate) read_at: Nanos,
     durable: Durable<(NodeId, Rpc), Write>,
-    /// It does not vote until this time has definitely passed, because it may have led before a restart (ns).
+    /// It does not vote until this time has definitely passed, because it may have led before a restart.
     no_votes_until: Nanos,
     /// Whether it may still hold votes from before a restart.
     may_hold_old_votes: bool,
@@ -75,7 +75,7 @@ pub struct Replica {
 impl Replica {
     pub(super) fn new(group: u32, me: NodeId, nodes: u32, config: &Config) -> Self {
         let paxos_config = paxos::Config {
-            election: (0, 0),
+            election: None,
             heartbeat: config.heartbeat,
             window: u64::MAX >> 1,
             planted_bug: paxos::PlantedBug::Nothing,
@@ -143,7 +143,7 @@ impl Replica {
 
     fn set_vote(&mut self, vote: Option<Vote>, event: &mut EventContext<'_, '_>) {
         self.lease.vote = vote;
-        self.recent.0.voted(vote.map(|vote| vote.to), event.ctx.elapsed(), event.config.lease);
+        self.recent.voted(vote.map(|vote| vote.to), event.ctx.elapsed(), event.config.lease);
         self.vote_free_since = None;
         let write = Write::Vote(self.group, vote);
         self.durable.write(write, event.ctx);
@@ -330,7 +330,7 @@ impl Replica {
             && ballot >= self.core.promised
         {
             self.last_leader_contact = Some(event.ctx.elapsed());
-            self.recent.0.heard(from, event.ctx.elapsed());
+            self.recent.heard(from, event.ctx.elapsed());
             if self.lease.is_candidate() {
                 // The group already has a leader.
                 self.withdraw(event);
@@ -388,7 +388,7 @@ impl Replica {
                 self.on_prepare_replicated(record, event);
             }
             if let Some(record) = &record {
-                self.recent.0.replicated(record, Reading::of(event));
+                self.recent.replicated(record, Reading::of(event));
             }
             self.decided.push_back(ChosenEntry { record, was_leader: self.core.role == Role::Leading });
         }
@@ -412,8 +412,8 @@ impl Replica {
             {
                 // No replica may expose the commit until its timestamp has passed, so Paxos withholds the decision.
                 let slot = self.store.slot + 1;
-                if self.core.first_withheld_slot != slot {
-                    self.core.first_withheld_slot = slot;
+                if self.core.first_withheld_slot != Some(slot) {
+                    self.core.first_withheld_slot = Some(slot);
                     let (txn, time) = (record.txn.name(), Arg::Time(record.at));
                     event.ctx.note(|| Text::new("spanner-waits").with("txn", txn).with("time", time));
                 }
@@ -422,12 +422,12 @@ impl Replica {
             let Some(next) = self.decided.pop_front() else { break };
             self.store.apply(next.record.as_ref());
             if let Some(record) = next.record {
-                self.recent.0.applied(&record, Reading::of(event));
+                self.recent.applied(&record, Reading::of(event));
                 self.on_outcome_applied(&record, event);
             }
         }
         // Nothing is in commit wait, so no decision is withheld.
-        self.core.first_withheld_slot = u64::MAX;
+        self.core.first_withheld_slot = None;
         None
     }
 

@@ -7,7 +7,7 @@ use netsplit_sim::node::{Ctx, NodeId, NodeStatus, Storage};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos};
-use netsplit_sim::view::{ClusterView, Detail, NodeView, Text, localized};
+use netsplit_sim::view::{LaneBand, NodeBadge, ClusterView, Detail, NodeView, Text, localized};
 
 use super::Config;
 use super::leader::Stage;
@@ -37,7 +37,7 @@ roles! {
     }
 }
 
-/// How often a server checks its leases and timeouts (ns).
+/// How often a server checks its leases and timeouts.
 const TICK: Nanos = 50 * MILLISECOND;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -114,7 +114,7 @@ pub struct Server {
     daemon: Daemon,
     /// Its replicas, by group.
     pub replicas: Vec<Replica>,
-    /// The TrueTime interval and the local clock reading at the last event (ns).
+    /// The TrueTime interval and the local clock reading at the last event.
     pub(super) last_reading: (Interval, Nanos),
 }
 
@@ -287,27 +287,19 @@ impl Overview for Member {
                         leader_state.active.keys().filter(|txn| !leader_state.locks.has_all(**txn)).count()
                             as f64;
                     for lock in leader_state.locks.all.iter().filter(|lock| !lock.held) {
-                        view.bands.push((
-                            "commit_wait",
-                            localized(
+                        view.bands.push(LaneBand { lane: "commit_wait", label: localized(
                                 "phrase-waits-for-lock",
                                 &[("transaction", &lock.txn.name()), ("key", &names::format_key(lock.key))],
-                            ),
-                            hue,
-                        ));
-                        view.badges.push((lock.txn.node(replica.nodes).0, "waits_for_a_lock"));
+                            ), hue });
+                        view.badges.push(NodeBadge { node: lock.txn.node(replica.nodes).0, id: "waits_for_a_lock" });
                     }
                     let prepared = |active: &&super::leader::ActiveTxn| active.stage == Stage::Prepared;
                     measured.prepared += leader_state.active.values().filter(prepared).count() as f64;
-                    view.bands.push(("leaders", format!("{name}: n{}", index + 1), hue));
+                    view.bands.push(LaneBand { lane: "leaders", label: format!("{name}: n{}", index + 1), hue });
                 }
                 if let Some(record) = replica.commit_wait() {
                     measured.commit_wait += 1.0;
-                    view.bands.push((
-                        "commit_wait",
-                        localized("phrase-in-commit-wait", &[("transaction", &record.txn.name())]),
-                        hue,
-                    ));
+                    view.bands.push(LaneBand { lane: "commit_wait", label: localized("phrase-in-commit-wait", &[("transaction", &record.txn.name())]), hue });
                 }
             }
         }

@@ -41,7 +41,7 @@ impl RecordKind {
 pub(crate) struct Record {
     pub txn: Txn,
     pub kind: RecordKind,
-    /// The prepare or commit timestamp (ns).
+    /// The prepare or commit timestamp.
     pub at: Nanos,
     /// The client's commit request to this group.
     pub request: Arc<CommitRequest>,
@@ -64,7 +64,7 @@ pub(crate) fn header(value: &Value) -> Option<RecordHeader> {
     Some(RecordHeader { kind, client, number: operation.number, attempt: (operation.key >> 2) as u32 })
 }
 
-/// A value's timestamp (ns).
+/// A value's timestamp.
 pub(crate) fn timestamp_of(value: &Value) -> Nanos {
     if let Command::Client(_, operation) = value.command { operation.expected } else { 0 }
 }
@@ -135,7 +135,7 @@ impl Record {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PreparedTxn {
-    /// The prepare timestamp, a lower bound for the commit timestamp (ns).
+    /// The prepare timestamp, a lower bound for the commit timestamp.
     pub(crate) at: Nanos,
     /// The writes to apply on commit, and the keys that stay locked until then.
     pub(crate) request: Arc<CommitRequest>,
@@ -152,9 +152,9 @@ pub struct Store {
     outcomes: Map<Txn, Option<Nanos>>,
     /// The last applied slot.
     pub(crate) slot: u64,
-    /// Paxos safe time: the highest applied timestamp, or a higher one that a leader has promised (ns).
+    /// Paxos safe time: the highest applied timestamp, or a higher one that a leader has promised.
     pub(crate) paxos_safe_time: Nanos,
-    /// The timestamp of the last transaction that committed (ns).
+    /// The timestamp of the last transaction that committed.
     pub(crate) committed: Nanos,
     /// Pending safe time promises, as (slot, timestamp). Each takes effect once its slot is applied.
     promises: Vec<(u64, Nanos)>,

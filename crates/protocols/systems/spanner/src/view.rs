@@ -1,7 +1,7 @@
 //! How servers and clients are displayed.
 
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{
+use netsplit_sim::view::{TableRow, 
     Body, Cell, Detail, IntervalStyle, Item, Mark, NodeView, Text, TimelineInterval, localized,
 };
 
@@ -52,7 +52,7 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
         let cells = log.slice(log.len().saturating_sub(VISIBLE_ENTRIES), log.len());
         let label = |value| header(value).map_or("×", |header| header.kind.letter()).to_owned();
         let cell = |value| Cell { label: label(value), hue: visible_replica.group + 1, solid: true };
-        view.items.push(Item::Cells("spanner-log", cells.iter().map(cell).collect()));
+        view.items.push(Item::Cells { label: "spanner-log", cells: cells.iter().map(cell).collect() });
     }
     if detail == Detail::Full {
         add_details(server, status, &mut view);
@@ -68,13 +68,13 @@ fn add_clock_items(server: &Server, status: &NodeStatus, view: &mut NodeView) {
     let leaders = || server.replicas.iter().filter(|replica| replica.leader_state.is_some());
     if let Some(replica) = leaders().next() {
         let remaining = replica.lease.end(replica.nodes).saturating_sub(latest);
-        view.items.push(Item::Timer("spanner-lease-left", remaining, server.config.lease));
+        view.items.push(Item::Timer { label: "spanner-lease-left", remaining, total: server.config.lease });
     }
     let commit_waits = server.replicas.iter().filter_map(|replica| Some((replica, replica.commit_wait()?)));
     for (_, record) in commit_waits {
         let remaining = record.at.saturating_sub(earliest);
-        view.items.push(Item::Timer("spanner-commit-wait", remaining, latest - earliest));
-        view.items.push(Item::Fact(
+        view.items.push(Item::Timer { label: "spanner-commit-wait", remaining, total: latest - earliest });
+        view.items.push(Item::fact(
             "spanner-commit-wait",
             localized(
                 "phrase-commit-wait-left",
@@ -82,7 +82,7 @@ fn add_clock_items(server: &Server, status: &NodeStatus, view: &mut NodeView) {
             ),
         ));
     }
-    view.items.push(Item::Clock("spanner-now", earliest, latest));
+    view.items.push(Item::Clock { label: "spanner-now", earliest, latest });
     leaders().for_each(|replica| add_timeline_intervals(replica, view));
 }
 
@@ -116,16 +116,16 @@ fn add_details(server: &Server, status: &NodeStatus, view: &mut NodeView) {
         for replica in server.replicas.iter().filter(|replica| replica.leader_state.is_some()) {
             if let Some(start) = replica.lease.start {
                 let end = replica.lease.end(replica.nodes);
-                view.items.push(Item::Interval("spanner-lease", start, end));
+                view.items.push(Item::Interval { label: "spanner-lease", start, end });
             }
         }
         let safe = |replica: &Replica| {
             let id =
                 if replica.leader_state.is_some() { "phrase-leader-safe-time" } else { "phrase-safe-time" };
             let safe = localized(id, &[("seconds", &seconds(replica.store.safe_time()))]);
-            (group_name(replica.group), safe, replica.group + 1)
+            TableRow { name: group_name(replica.group), value: safe, hue: replica.group + 1 }
         };
-        view.items.push(Item::Table("spanner-groups", server.replicas.iter().map(safe).collect()));
+        view.items.push(Item::Table { label: "spanner-groups", rows: server.replicas.iter().map(safe).collect() });
         let locks =
             server.replicas.iter().filter_map(|replica| Some((replica, replica.leader_state.as_ref()?)));
         let rows = locks.flat_map(|(replica, leader_state)| {
@@ -135,28 +135,24 @@ fn add_details(server: &Server, status: &NodeStatus, view: &mut NodeView) {
                     (true, false) => "phrase-transaction-reads",
                     (false, _) => "phrase-transaction-waits",
                 };
-                (
-                    names::format_key(lock.key),
-                    localized(activity, &[("transaction", &lock.txn.name())]),
-                    replica.group + 1,
-                )
+                TableRow { name: names::format_key(lock.key), value: localized(activity, &[("transaction", &lock.txn.name())]), hue: replica.group + 1 }
             })
         });
-        view.items.push(Item::Table("spanner-locks", rows.collect()));
+        view.items.push(Item::Table { label: "spanner-locks", rows: rows.collect() });
         let lists = server.replicas.iter().flat_map(|replica| {
             replica
                 .store
                 .lists
                 .iter()
-                .map(|(key, list)| (names::format_key(*key), format_tail(list), replica.group + 1))
+                .map(|(key, list)| TableRow { name: names::format_key(*key), value: format_tail(list), hue: replica.group + 1 })
         });
-        view.items.push(Item::Table("values", lists.collect()));
+        view.items.push(Item::Table { label: "values", rows: lists.collect() });
     } else {
         let slots = |replica: &Replica| {
             let slots = localized("phrase-records", &[("number", &replica.core.decided())]);
-            (group_name(replica.group), slots, replica.group + 1)
+            TableRow { name: group_name(replica.group), value: slots, hue: replica.group + 1 }
         };
-        view.items.push(Item::Table("spanner-log", server.replicas.iter().map(slots).collect()));
+        view.items.push(Item::Table { label: "spanner-log", rows: server.replicas.iter().map(slots).collect() });
     }
 }
 
@@ -181,10 +177,10 @@ pub(super) fn library(library: &Library, detail: Detail) -> NodeView {
             Stage::Committing => localized("phrase-commits", &[]),
             Stage::QueryingOutcome => localized("phrase-asks-for-outcome", &[]),
         };
-        (pending.txn.name(), activity, 0)
+        TableRow { name: pending.txn.name(), value: activity, hue: 0 }
     });
     if detail == Detail::Full {
-        view.items.push(Item::Table("spanner-transactions", rows.collect()));
+        view.items.push(Item::Table { label: "spanner-transactions", rows: rows.collect() });
     }
     view
 }

@@ -23,9 +23,9 @@ struct GroupWatch {
     /// The number of slots checked so far.
     slot: usize,
     stale: StaleFilter,
-    /// The highest timestamp so far (ns).
+    /// The highest timestamp so far.
     last_timestamp: Nanos,
-    /// The highest timestamp at which a read has been served (ns).
+    /// The highest timestamp at which a read has been served.
     read_at: Nanos,
     /// The last slot that each replica had filled at its latest event.
     last_slots: Map<NodeId, u64>,

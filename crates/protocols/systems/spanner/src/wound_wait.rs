@@ -112,7 +112,7 @@ impl Replica {
         } else {
             active.stage = Stage::Preparing;
             let timestamp = leader_state.assign_timestamp(event.now.earliest);
-            self.recent.0.start_prepare(txn, &request, event.ctx.elapsed(), |txn| {
+            self.recent.start_prepare(txn, &request, event.ctx.elapsed(), |txn| {
                 leader_state.active.contains_key(&txn)
             });
             self.propose(&Record { txn, kind: RecordKind::Prepare, at: timestamp, request }, event);

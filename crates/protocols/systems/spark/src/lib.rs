@@ -38,7 +38,7 @@ use std::sync::Arc;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{Algorithm, DATA_PROCESSING, Hues, Setup, Start, System, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, DATA_PROCESSING, Hues, Setup, Start, System, Uses};
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::{ActionKind, NodeRole, Value};
 use netsplit_sim::time::SECOND;
@@ -76,7 +76,7 @@ pub static SPARK: Algorithm = Algorithm {
     id: "spark",
     semantics: 3,
     pattern: DATA_PROCESSING,
-    nodes: (1, MAX_HOSTS, 4),
+    nodes: ServerCount { min: 1, max: MAX_HOSTS, default: 4 },
     params: Config::TABLE,
     presets: params::PRESETS,
     aliases: params::ALIASES,
@@ -99,7 +99,7 @@ pub static SPARK: Algorithm = Algorithm {
         ],
     },
     series: view::Metrics::SERIES,
-    lanes: &[(view::STAGE_LANE, ""), (view::FAILURE_LANE, "")],
+    lanes: &[view::STAGE_LANE, view::FAILURE_LANE],
     actions: &[ActionKind::on_roles(KILL_EXECUTOR, &["host"]), ActionKind::on_system(SUBMIT_JOB)],
     promises: invariants::promises,
     invariants: invariants::INVARIANTS,

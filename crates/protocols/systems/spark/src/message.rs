@@ -91,7 +91,7 @@ messages! {
     pub(crate) enum Message {
         RegisterExecutor { executor: ExecutorId, cores: u32 }: Gossip Hexagon,
         RegisteredExecutor(ExecutorId): Gossip TickSquare,
-        Heartbeat(ExecutorId, Arc<[Progress]>): Gossip HollowSquare,
+        Heartbeat(ExecutorId, Arc<[Progress]>): Gossip HollowSquare (heartbeat),
         StopExecutor(ExecutorId): Gossip HollowTriangle,
         /// The host's kernel closes the connection of an executor that has exited.
         Disconnected(ExecutorId): Gossip HollowTriangle "Connection closed",

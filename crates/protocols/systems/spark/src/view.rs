@@ -5,7 +5,7 @@ use netsplit_parts::measures;
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small;
 use netsplit_sim::time::SECOND;
-use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, Remedy, Text, localized};
+use netsplit_sim::view::{LaneBand, TableRow, Body, ClusterView, Detail, Item, NodeView, Remedy, Text, localized};
 
 use crate::SUBMIT_JOB;
 use crate::driver::{Driver, JobState};
@@ -56,11 +56,11 @@ pub(crate) fn overview(members: Members<'_>, is_up: &[bool]) -> ClusterView {
     };
     let running = driver.history.stages.iter().filter(|attempt| attempt.to.is_none() && driver.has_job());
     let operators = running.map(|attempt| driver.env.plan.stage(attempt.of.stage).operator);
-    let stages = operators.map(|operator| (STAGE_LANE, operator.name().to_owned(), stage_hue(operator)));
+    let stages = operators.map(|operator| LaneBand { lane: STAGE_LANE, label: operator.name().to_owned(), hue: stage_hue(operator) });
     // A crashed host is already on the timeline as a fault.
     let down = members.hosts().filter(|(node, host)| is_up[*node as usize] && host.executor.is_none());
     let failures = down.map(|(node, _)| {
-        (FAILURE_LANE, localized("phrase-spark-no-executor", &[("host", &host_name(node))]), FAILURE_HUE)
+        LaneBand { lane: FAILURE_LANE, label: localized("phrase-spark-no-executor", &[("host", &host_name(node))]), hue: FAILURE_HUE }
     });
     let remedy = remedy(driver).filter(|_| is_up[driver.env.driver().index()]);
     ClusterView {
@@ -89,25 +89,25 @@ pub(crate) fn driver(driver: &Driver, status: &NodeStatus, detail: Detail) -> No
     let totals = driver.history.totals;
     let caption = if driver.has_job() { "phrase-spark-job" } else { "phrase-spark-job-log" };
     view.caption = localized(caption, &[("job", &totals.jobs_started)]);
-    view.items.push(Item::Fact("spark-tasks-finished", totals.tasks_finished.to_string()));
-    view.items.push(Item::Fact("spark-tasks-redone", totals.tasks_redone.to_string()));
+    view.items.push(Item::fact("spark-tasks-finished", totals.tasks_finished.to_string()));
+    view.items.push(Item::fact("spark-tasks-redone", totals.tasks_redone.to_string()));
     if detail == Detail::Full {
-        view.items.push(Item::Fact("spark-on-disk", localized("phrase-spark-log-only", &[])));
+        view.items.push(Item::fact("spark-on-disk", localized("phrase-spark-log-only", &[])));
     }
     if detail == Detail::Full && status.up {
-        view.items.push(Item::Fact("spark-executors", driver.executors.iter().flatten().count().to_string()));
-        view.items.push(Item::Fact("spark-epoch", driver.job.epoch.to_string()));
+        view.items.push(Item::fact("spark-executors", driver.executors.iter().flatten().count().to_string()));
+        view.items.push(Item::fact("spark-epoch", driver.job.epoch.to_string()));
         let attempts = driver.history.stages.iter().map(|attempt| {
             let operator = driver.env.plan.stage(attempt.of.stage).operator;
             let tasks = localized("phrase-spark-tasks", &[("count", &attempt.of.tasks)]);
-            (operator.name().to_owned(), tasks, stage_hue(operator))
+            TableRow { name: operator.name().to_owned(), value: tasks, hue: stage_hue(operator) }
         });
-        view.items.push(Item::Table("spark-stage-attempts", attempts.collect()));
+        view.items.push(Item::Table { label: "spark-stage-attempts", rows: attempts.collect() });
     }
     view
 }
 
-fn task_row(host: &Host, task: &Task) -> (String, String, u32) {
+fn task_row(host: &Host, task: &Task) -> TableRow {
     let (plan, description) = (&host.env.plan, task.description);
     let source = task.source().map(|source| host_name(source.executor.host.0)).unwrap_or_default();
     let state = match task.wait {
@@ -117,7 +117,7 @@ fn task_row(host: &Host, task: &Task) -> (String, String, u32) {
         Wait::Disk | Wait::OutputWrite | Wait::Commit => localized("phrase-spark-writing", &[]),
     };
     let name = plan.task_name(description.stage, description.partition);
-    (name, state, stage_hue(plan.stage(description.stage).operator))
+    TableRow { name, value: state, hue: stage_hue(plan.stage(description.stage).operator) }
 }
 
 /// Describes a row that a task with this operator reads.
@@ -141,9 +141,9 @@ fn input_sample(host: &Host) -> Option<Item> {
     let name = plan.task_name(description.stage, description.partition);
     let rows = task.input[0].iter().take(SAMPLE_ROWS).map(|row| {
         let (key, value) = input_row(plan, plan.stage(description.stage).operator, *row);
-        (format!("{name}: {key}"), value, 0)
+        TableRow { name: format!("{name}: {key}"), value, hue: 0 }
     });
-    Some(Item::Table("spark-input-rows", rows.collect()))
+    Some(Item::Table { label: "spark-input-rows", rows: rows.collect() })
 }
 
 pub(crate) fn host(host: &Host, status: &NodeStatus, detail: Detail) -> NodeView {
@@ -152,11 +152,11 @@ pub(crate) fn host(host: &Host, status: &NodeStatus, detail: Detail) -> NodeView
         return view;
     }
     view.caption = localized("phrase-spark-tasks", &[("count", &host.tasks.len())]);
-    view.items.push(Item::Fact("spark-map-files", host.files.len().to_string()));
+    view.items.push(Item::fact("spark-map-files", host.files.len().to_string()));
     if detail == Detail::Full && status.up {
-        view.items.push(Item::Fact("spark-served-files", host.served_file_count().to_string()));
+        view.items.push(Item::fact("spark-served-files", host.served_file_count().to_string()));
         view.items
-            .push(Item::Table("spark-tasks", host.tasks.values().map(|task| task_row(host, task)).collect()));
+            .push(Item::Table { label: "spark-tasks", rows: host.tasks.values().map(|task| task_row(host, task)).collect() });
         view.items.extend(input_sample(host));
     }
     view
@@ -173,13 +173,13 @@ pub(crate) fn store(store: &Store, detail: Detail) -> NodeView {
         let plan = &store.env.plan;
         let expected = plan.stage(plan.result_stage()).tasks;
         view.items
-            .push(Item::Fact("spark-result-files", compared(files.published.len() as u64, expected.into())));
-        view.items.push(Item::Fact("spark-result-rows", files.rows().count().to_string()));
+            .push(Item::fact("spark-result-files", compared(files.published.len() as u64, expected.into())));
+        view.items.push(Item::fact("spark-result-rows", files.rows().count().to_string()));
     }
-    view.items.push(Item::Fact("spark-committed-files", files.committed.len().to_string()));
+    view.items.push(Item::fact("spark-committed-files", files.committed.len().to_string()));
     if detail == Detail::Full {
         if files.published_job > 0 {
-            view.items.push(Item::Fact("spark-checksum", format!("{:08X}", files.checksum())));
+            view.items.push(Item::fact("spark-checksum", format!("{:08X}", files.checksum())));
         }
         view.items.push(result_sample(store));
     }
@@ -206,7 +206,7 @@ fn result_sample(store: &Store) -> Item {
             Some(actual) => compared(actual[key], expected[key]),
             None => expected[key].to_string(),
         };
-        (plan.key_name(key as u16), value, 0)
+        TableRow { name: plan.key_name(key as u16), value, hue: 0 }
     });
-    Item::Table(if actual.is_some() { "spark-top-rows" } else { "spark-expected-rows" }, rows.collect())
+    Item::Table { label: if actual.is_some() { "spark-top-rows" } else { "spark-expected-rows" }, rows: rows.collect() }
 }

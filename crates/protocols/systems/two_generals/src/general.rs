@@ -105,7 +105,7 @@ impl General {
     fn begin_round(&mut self, ctx: &mut Ctx<'_, Self>) {
         let round = self.round_on_clock(ctx);
         (self.round, self.phase, self.sent, self.received) = (round, Phase::Waiting, None, None);
-        self.journal.0.begin_round(ctx.time_for_scene(), round);
+        self.journal.begin_round(ctx.time_for_scene(), round);
         if self.me.0 == 0 {
             self.send_messengers(0, self.config.round * PLAN_TIME / 100, ctx);
         }
@@ -124,7 +124,7 @@ impl General {
             self.sent = Some(step);
             ctx.note(|| Text::new("two-generals-sends").with("step", step).with("round", self.round));
         }
-        self.journal.0.push(ctx.time_for_scene(), Entry::Sent(messenger));
+        self.journal.push(ctx.time_for_scene(), Entry::Sent(messenger));
         self.messenger_count += 1;
         ctx.send(self.peer(), messenger.into());
     }
@@ -140,7 +140,7 @@ impl General {
             None if self.received.is_none() => Text::new("two-generals-attacks-anyway"),
             None => Text::new("two-generals-attacks"),
         });
-        self.journal.0.decide(ctx.time_for_scene(), self.round, attacks);
+        self.journal.decide(ctx.time_for_scene(), self.round, attacks);
         self.await_round(ctx);
     }
 }
@@ -164,13 +164,13 @@ impl Node for General {
     fn receive(&mut self, _: NodeId, message: Message, ctx: &mut Ctx<'_, Self>) {
         let (Message::Plan(messenger) | Message::Ack(messenger)) = message;
         let Messenger { round, step, .. } = messenger;
-        self.journal.0.push(ctx.time_for_scene(), Entry::Arrived(messenger));
+        self.journal.push(ctx.time_for_scene(), Entry::Arrived(messenger));
         let is_current = round == self.round || self.config.broken == PlantedBug::StaleMessenger;
         if !is_current || self.phase != Phase::Waiting {
             ctx.note(|| Text::new("two-generals-ignores").with("round", round));
         } else if self.awaited_step() == Some(step) {
             self.received = Some(step);
-            self.journal.0.push(ctx.time_for_scene(), Entry::Learned(step));
+            self.journal.push(ctx.time_for_scene(), Entry::Learned(step));
             ctx.note(|| Text::new("two-generals-receives").with("step", step));
             if step < self.config.acknowledgments {
                 self.send_messengers(step + 1, 0, ctx);
@@ -192,7 +192,7 @@ impl Node for General {
     }
 
     fn heap_bytes(&self) -> usize {
-        self.journal.0.heap_bytes()
+        self.journal.heap_bytes()
     }
 
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {
@@ -204,9 +204,9 @@ impl Node for General {
         let mut view = NodeView { hue: self.me.0 + 1, ..NodeView::new(Body::Ring, role) };
         if detail != Detail::Dot {
             view.items = vec![
-                Item::Fact("two-generals-round", self.round.to_string()),
-                Item::Fact("two-generals-sent", self.messenger_count.to_string()),
-                Item::Fact("two-generals-received", self.received.map_or(0, |step| step / 2 + 1).to_string()),
+                Item::fact("two-generals-round", self.round.to_string()),
+                Item::fact("two-generals-sent", self.messenger_count.to_string()),
+                Item::fact("two-generals-received", self.received.map_or(0, |step| step / 2 + 1).to_string()),
             ];
         }
         view

@@ -32,13 +32,14 @@ pub(crate) struct Journal {
 }
 
 impl Journal {
-    pub(crate) fn begin_round(&mut self, DisplayOnly(now): DisplayOnly<Nanos>, round: u64) {
+    pub(crate) fn begin_round(&mut self, now: DisplayOnly<Nanos>, round: u64) {
         self.entries.retain(|(at, _)| *at >= self.round_start);
-        (self.round, self.round_start) = (round, now);
+        self.round = round;
+self.round_start = *now;
     }
 
-    pub(crate) fn push(&mut self, DisplayOnly(now): DisplayOnly<Nanos>, entry: Entry) {
-        self.entries.push((now, entry));
+    pub(crate) fn push(&mut self, now: DisplayOnly<Nanos>, entry: Entry) {
+        self.entries.push((*now, entry));
     }
 
     pub(crate) fn decide(&mut self, now: DisplayOnly<Nanos>, round: u64, attacks: bool) {
@@ -55,7 +56,7 @@ impl Journal {
 pub(crate) fn has_attacked(general: &General, is_up: bool, round: u64) -> Option<bool> {
     let has_missed =
         !is_up || general.round > round || general.round == round && general.phase != Phase::Waiting;
-    general.journal.0.decisions.get(&round).copied().or(has_missed.then_some(false))
+    general.journal.decisions.get(&round).copied().or(has_missed.then_some(false))
 }
 
 measures! {
@@ -69,7 +70,7 @@ measures! {
 
 impl Metrics {
     pub(crate) fn of(generals: &[General], up: &[bool]) -> Self {
-        let [first, second] = [0, 1].map(|node| &generals[node].journal.0.decisions);
+        let [first, second] = [0, 1].map(|node| &generals[node].journal.decisions);
         let mut by_attackers = [0.0; 3];
         for round in first.keys().chain(second.keys().filter(|round| !first.contains_key(round))) {
             if let [Some(a), Some(b)] = [0, 1].map(|node| has_attacked(&generals[node], up[node], *round)) {

@@ -16,7 +16,7 @@ mod watch;
 use netsplit_parts::declare::{count, duration, real};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::process::{self, invariant, promise};
-use netsplit_parts::record::{Algorithm, Hues, Setup, Start, System, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, Hues, Setup, Start, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::declare::{Promise, Value};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -43,7 +43,7 @@ static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 pub static TWO_GENERALS: Algorithm = Algorithm {
     id: "two_generals",
     semantics: 2,
-    nodes: (2, 2, 2),
+    nodes: ServerCount { min: 2, max: 2, default: 2 },
     params: Config::TABLE,
     messages: Message::KINDS,
     hues: Hues::Shards,

@@ -62,7 +62,7 @@ fn silence(context: &NarrationContext<'_>, config: &Config) -> Option<Reason> {
     wait = wait.with("acknowledgments", config.acknowledgments);
     for (node, general) in (0..).zip(context.nodes::<General>()) {
         if context.is_running(node) && general.phase == Phase::Waiting && general.awaited_step().is_some() {
-            let elapsed = context.now().saturating_sub(general.journal.0.round_start);
+            let elapsed = context.now().saturating_sub(general.journal.round_start);
             wait = wait.timer(node, elapsed, config.round * DEADLINE / 100);
         }
     }

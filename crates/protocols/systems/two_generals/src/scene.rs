@@ -4,7 +4,7 @@
 
 use netsplit_parts::process::diagram;
 use netsplit_sim::node::Message as _;
-use netsplit_sim::scene::space_time::{Arrow, Event, Lane, Line, Sample, SpaceTime, Symbol};
+use netsplit_sim::scene::space_time::{LanePoint, Arrow, Event, Lane, Line, Sample, SpaceTime, Symbol};
 use netsplit_sim::scene::{Counter, Header, Note, Scene, SceneContext, Tone};
 use netsplit_sim::text;
 
@@ -13,18 +13,18 @@ use crate::journal::{Entry, Metrics, has_attacked};
 
 pub(crate) fn build(generals: &[General], context: &SceneContext<'_>) -> Scene {
     // The board follows n1, unless he is sitting out a round that n2 has begun since.
-    let [first, second] = [0, 1].map(|node| &generals[node].journal.0);
+    let [first, second] = [0, 1].map(|node| &*generals[node].journal);
     let is_absent = !context.is_running(0) || generals[0].round != first.round;
     let reference =
         if is_absent && second.round_start > first.round_start { &generals[1] } else { &generals[0] };
-    let start = reference.journal.0.round_start;
+    let start = reference.journal.round_start;
     let rule = if reference.config.acknowledgments == 0 {
         "scene-two-generals-rule-always"
     } else {
         "scene-two-generals-rule-chain"
     };
     let mut board = SpaceTime::new(text!("scene-two-generals-board"), start, start + 1)
-        .subtitle(text!("scene-two-generals-round", round = reference.journal.0.round.max(1)))
+        .subtitle(text!("scene-two-generals-round", round = reference.journal.round.max(1)))
         .explanation(text!(rule));
     for general in generals {
         let header = Header::node(general.me.0).note(text!("scene-two-generals-general"));
@@ -49,12 +49,12 @@ pub(crate) fn build(generals: &[General], context: &SceneContext<'_>) -> Scene {
 
 fn add_entries(board: &mut SpaceTime, general: &General, peer: &General, context: &SceneContext<'_>) {
     let (lane, start) = (general.me.index(), board.from);
-    for &(at, entry) in general.journal.0.entries.iter().filter(|(at, _)| *at >= start) {
+    for &(at, entry) in general.journal.entries.iter().filter(|(at, _)| *at >= start) {
         let event = Event::new(lane, at).hue(general.me.0 + 1);
         match entry {
             Entry::Sent(messenger) => {
-                let is_arrival = |entry: &Entry| matches!(entry, Entry::Arrived(other) if *other == messenger && other.sent_at.0 == at);
-                if !peer.journal.0.entries.iter().any(|(_, entry)| is_arrival(entry)) {
+                let is_arrival = |entry: &Entry| matches!(entry, Entry::Arrived(other) if *other == messenger && *other.sent_at == at);
+                if !peer.journal.entries.iter().any(|(_, entry)| is_arrival(entry)) {
                     let kind = Message::from(messenger).kind();
                     add_arrow(
                         board,
@@ -65,7 +65,7 @@ fn add_entries(board: &mut SpaceTime, general: &General, peer: &General, context
                 board.events.push(event.symbol(Symbol::SmallDot));
             }
             Entry::Arrived(messenger) => {
-                add_arrow(board, Arrow::new((peer.me.index(), messenger.sent_at.0), (lane, at)), messenger)
+                add_arrow(board, Arrow::new(LanePoint { lane: peer.me.index(), position: *messenger.sent_at }, LanePoint { lane, position: at }), messenger)
             }
             Entry::Learned(step) => {
                 board.events.push(event.label(knowledge(general, step, context)).id(step_id(step)))
@@ -91,12 +91,12 @@ fn step_id(step: u32) -> String {
 fn add_arrow(board: &mut SpaceTime, arrow: Arrow, Messenger { step, round, .. }: Messenger) {
     let id = step_id(step);
     let label = match step {
-        _ if arrow.from.1 < board.from => text!("scene-two-generals-late", round = round),
+        _ if arrow.from.position < board.from => text!("scene-two-generals-late", round = round),
         _ if board.arrows.iter().any(|other| other.id == id) => String::new(),
         0 => text!("scene-two-generals-plan"),
         _ => text!("scene-two-generals-ack", step = step),
     };
-    let hue = arrow.from.0 as u32 + 1;
+    let hue = arrow.from.lane as u32 + 1;
     board.arrows.push(arrow.hue(hue).label(label).id(id));
 }
 

@@ -8,7 +8,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
-use netsplit_sim::history::{Cause, Function};
+use netsplit_sim::history::{Conditional, Cause, Function};
 use netsplit_sim::node::{NodeId, NodeStatus, Storage};
 use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
@@ -93,7 +93,7 @@ impl Coordinator {
         };
         self.started_count += 1;
         let txn = Txn { incarnation: ctx.incarnation(), number: self.started_count, attempt: 0 };
-        let (phase, began) = (Phase::Voting(Vec::new()), DisplayOnly(ctx.elapsed()));
+        let (phase, began) = (Phase::Voting(Vec::new()), DisplayOnly::new(ctx.elapsed()));
         self.active.insert(
             txn.age(),
             ActiveTxn { txn, request, task, phase, blocked_by: None, balances: Vec::new(), began },
@@ -143,7 +143,7 @@ impl Coordinator {
     fn on_commit_durable(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         ctx.note(|| Text::new("two-phase-commits").with("txn", txn.name()));
         if let Some(active) = self.active.remove(&txn.age()) {
-            active.request.reply(Answer::Ok(Some(1)), ctx);
+            active.request.reply(Answer::Ok(Conditional::APPLIED), ctx);
         }
         self.send_commit(txn, ctx);
         self.retry_waiting_for(txn, ctx);
@@ -173,7 +173,7 @@ impl Coordinator {
         };
         let Refusal::OlderTransaction(blocker) = reason else {
             let lacks_funds = reason == Refusal::InsufficientFunds;
-            let answer = if lacks_funds { Answer::Ok(Some(0)) } else { Answer::Refused(Cause::Unavailable) };
+            let answer = if lacks_funds { Answer::Ok(Conditional::DECLINED) } else { Answer::Refused(Cause::Unavailable) };
             return self.finish(txn, answer, ctx);
         };
         let others = active.task.participants(self.participants).into_iter().filter(|node| *node != from);
@@ -321,9 +321,9 @@ impl Role<Server> for Coordinator {
                 };
             }
             view.items
-                .push(Item::Fact("two-phase-open", txn_names(self.active.values().map(|active| active.txn))));
+                .push(Item::fact("two-phase-open", txn_names(self.active.values().map(|active| active.txn))));
             view.items
-                .push(Item::Fact("two-phase-decided", txn_names(self.ledger.committed.keys().copied())));
+                .push(Item::fact("two-phase-decided", txn_names(self.ledger.committed.keys().copied())));
         }
         view
     }

@@ -42,7 +42,7 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::{NodeParams, Nodes};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{
+use netsplit_parts::record::{ServerCount, 
     Algorithm, Invariant, Leader, Needs, REPLICATION, Setup, Start, System, TRANSACTIONS,
 };
 use netsplit_parts::{build_on_demand, choices, parameters};
@@ -63,13 +63,13 @@ pub static TWO_PHASE_COMMIT: Algorithm = Algorithm {
     id: "two_phase_commit",
     pattern: REPLICATION,
     other_patterns: &[TRANSACTIONS],
-    nodes: (3, 15, 4),
+    nodes: ServerCount { min: 3, max: 15, default: 4 },
     params: Config::TABLE,
     leader: Leader::Marked("server"),
     operations: &[Object::ACCOUNTS],
     messages: &concat_kinds::<{ REQUESTS.len() + TwoPhase::KINDS.len() }>(&[REQUESTS, TwoPhase::KINDS]),
     series: server::Measured::SERIES,
-    lanes: &[("in_doubt", "")],
+    lanes: &["in_doubt"],
     promises: |_| PROMISES.to_vec(),
     invariants: &[
         Invariant::implied_by("linearizable", "one_outcome"),

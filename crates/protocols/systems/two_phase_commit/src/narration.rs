@@ -79,7 +79,7 @@ fn missing_votes(
     let oldest = coordinator.active.values().find(|active| {
         matches!(&active.phase, Phase::Voting(voters) if voters.iter().any(|voter| missing.contains(&voter.0)))
     });
-    let wait = match oldest.map(|active| context.since(COORDINATOR.0, active.began.0)) {
+    let wait = match oldest.map(|active| context.since(COORDINATOR.0, *active.began)) {
         Some(elapsed) => wait.timer(COORDINATOR.0, elapsed, coordinator.config.timeout),
         None => wait.by([COORDINATOR.0]),
     };

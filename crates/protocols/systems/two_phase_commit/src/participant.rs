@@ -12,7 +12,7 @@ use netsplit_sim::node::{NodeId, NodeStatus, Storage};
 use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{Body, Detail, Item, Mark, NodeView, Text, localized};
+use netsplit_sim::view::{TableRow, Body, Detail, Item, Mark, NodeView, Text, localized};
 
 use super::ledger::{Ledger, Prepared, Record};
 use super::message::{COORDINATOR, Refusal, Task, TwoPhase, Txn, owner};
@@ -96,7 +96,7 @@ impl Participant {
 
     fn prepare(&mut self, txn: Txn, task: Task, ctx: &mut Context<'_>) {
         if task != Task::Balances {
-            self.recent.0.transfer = Some((txn, task));
+            self.recent.transfer = Some((txn, task));
         }
         if self.ledger.ended.contains_key(&txn) {
             return Self::vote_no(txn, Refusal::AlreadyAborted, ctx);
@@ -136,7 +136,7 @@ impl Participant {
         }
         self.write(Record::Prepared(txn, Prepared { task, after: new_balances }), ctx);
         if task != Task::Balances {
-            self.recent.0.prepared = Some((txn, ctx.elapsed()));
+            self.recent.prepared = Some((txn, ctx.elapsed()));
         }
         let yes = TwoPhase::VoteYes(txn, read_balances);
         if self.config.broken == PlantedBug::VoteBeforeSync {
@@ -209,7 +209,7 @@ impl Participant {
         if self.config.broken == PlantedBug::UnilateralAbort {
             ctx.notable(|| Text::new("two-phase-alone").with("txn", txn.name()));
             if task != Task::Balances {
-                self.recent.0.aborted_alone = Some((txn, task));
+                self.recent.aborted_alone = Some((txn, task));
             }
             return self.record_outcome(txn, false, ctx);
         }
@@ -316,7 +316,7 @@ impl Role<Server> for Participant {
             return view;
         }
         view.caption = txn_names(self.ledger.prepared.keys().copied());
-        view.items.push(Item::Fact("two-phase-locks", view.caption.clone()));
+        view.items.push(Item::fact("two-phase-locks", view.caption.clone()));
         if !status.up {
             let prepared = !self.ledger.prepared.is_empty();
             let accounts = || localized("phrase-accounts", &[("number", &self.balances().len())]);
@@ -326,14 +326,14 @@ impl Role<Server> for Participant {
                 accounts()
             };
         }
-        view.items.push(Item::Fact("two-phase-waiting", txn_names(self.waiting.keys().copied())));
+        view.items.push(Item::fact("two-phase-waiting", txn_names(self.waiting.keys().copied())));
         if detail == Detail::Full {
             let locked = self.locked_accounts();
             let rows = self.balances().into_iter();
             let rows = rows.map(|(account, balance)| {
-                (names::format_key(account), balance.to_string(), locked.contains(&account).into())
+                TableRow { name: names::format_key(account), value: balance.to_string(), hue: locked.contains(&account).into() }
             });
-            view.items.push(Item::Table("two-phase-accounts", rows.collect()));
+            view.items.push(Item::Table { label: "two-phase-accounts", rows: rows.collect() });
         }
         view
     }

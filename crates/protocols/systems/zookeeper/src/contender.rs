@@ -38,11 +38,11 @@ pub(crate) const LOCK: u64 = 1 << 52 | 0x6c << 21 | 0x6f << 14 | 0x63 << 7 | 0x6
 #[derive(Clone, Debug)]
 pub(crate) struct Config {
     pub servers: Vec<NodeId>,
-    /// Session timeout, as negotiated (ns).
+    /// Session timeout, as negotiated.
     pub timeout: Nanos,
     /// Whether all contenders watch the holder instead of their predecessor.
     pub herd: bool,
-    /// How long to hold the lock (ns), or 0 to never release it.
+    /// How long to hold the lock, or 0 to never release it.
     pub hold: Nanos,
 }
 
@@ -151,7 +151,7 @@ impl Contender {
 
     /// Records the current lock state in the operation history. Called after every event.
     pub(super) fn record_lock_state(&mut self, ctx: &mut Ctx<'_>) {
-        self.recent.0.record_belief(self.holds, self.session, ctx.elapsed());
+        self.recent.record_belief(self.holds, self.session, ctx.elapsed());
         let state = match self.step {
             _ if self.holds => LockState::Held,
             Step::Releasing => LockState::Releasing,
@@ -300,7 +300,7 @@ impl Contender {
                 self.last_heard = ctx.elapsed();
                 self.events += 1;
                 ctx.count_for_scene(crate::scene::WAKEUPS);
-                self.recent.0.record_wakeup(ctx.elapsed());
+                self.recent.record_wakeup(ctx.elapsed());
                 self.zxid = self.zxid.max(zxid);
                 self.watches = None;
                 if self.step == Step::Waiting {

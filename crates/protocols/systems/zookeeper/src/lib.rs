@@ -32,6 +32,7 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::core::KeepaliveTimeout;
 use netsplit_sim::Cluster;
 use netsplit_sim::declare::{ActionKind, NodeRole, Value};
 use netsplit_sim::node::NodeId;
@@ -93,7 +94,7 @@ pub static ZOOKEEPER: Algorithm = Algorithm {
     operations: &[Object::CAS_REGISTERS, Object { is_background: true, ..Object::LOCKS }],
     messages: &concat_kinds::<{ REQUESTS.len() + Zk::KINDS.len() }>(&[REQUESTS, Zk::KINDS]),
     series: view::Measured::SERIES,
-    lanes: &[("leaders", ""), ("holders", "")],
+    lanes: &["leaders", "holders"],
     actions: &[ActionKind::on_roles("close_session", &["contender"])],
     // Clients wait for the first election.
     start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(SECOND))] },
@@ -116,7 +117,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         meta.sync_time = config.sync.clone();
         // The socket read timeout after synchronization (`setSoTimeout` in Learner.java and
         // LearnerHandler.java).
-        meta.keepalive_timeouts = vec![(0, config.sync_limit * config.tick)];
+        meta.keepalive_timeouts = vec![KeepaliveTimeout { peer_role: 0, timeout: config.sync_limit * config.tick }];
         let peers = servers.iter().copied().filter(|peer| peer != server).collect();
         nodes.push((meta, Member::Server(Box::new(Server::new(Arc::new(config), *server, peers)))));
     }

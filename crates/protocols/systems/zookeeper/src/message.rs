@@ -100,7 +100,7 @@ messages! {
         Commit(u64): Append TickSquare "COMMIT",
         /// The leader's heartbeat, or a follower's reply with the sessions that have been active since its
         /// last one.
-        Ping(Arc<[u64]>): Append HollowSquare "PING",
+        Ping(Arc<[u64]>): Append HollowSquare "PING" (heartbeat),
         /// A client's write, forwarded to the leader.
         Request(NodeId, u64, Change): Client Pill "REQUEST",
         /// A client's `sync`, to the leader and back.

@@ -12,7 +12,7 @@ use netsplit_parts::{choices, parameters};
 parameters! {
     /// Settings of a server, and of the clients that contend for a lock.
     pub(crate) struct Config {
-        /// tickTime (ns).
+        /// tickTime.
         tick: Nanos = duration(2 * SECOND, 10 * MILLISECOND, 60 * SECOND),
         /// initLimit: the ticks that followers have to synchronize with a new leader.
         init_limit: u64 = count(10, 1, 1000),
@@ -24,7 +24,7 @@ parameters! {
         contenders: u64 = count(0, 0, 100).in_group("sessions"),
         recipe: Recipe = Recipe::OPTION.in_group("sessions"),
         hold: Nanos = duration(2 * SECOND, 0, 3600 * SECOND).in_group("sessions"),
-        /// The session timeout that clients ask for (ns).
+        /// The session timeout that clients ask for.
         session: Nanos = duration(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).in_group("sessions"),
         sync: Distribution = SYNC_TIME,
         service: Nanos = SERVICE_TIME,
@@ -33,7 +33,7 @@ parameters! {
 }
 
 impl Config {
-    /// The session timeout, as negotiated (ns).
+    /// The session timeout, as negotiated.
     pub(super) fn session_timeout(&self) -> Nanos {
         self.session.clamp(2 * self.tick, 20 * self.tick)
     }

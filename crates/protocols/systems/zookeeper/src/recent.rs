@@ -40,8 +40,8 @@ impl Server {
     /// Remembers the end of the log, which the leader is about to replace.
     pub(super) fn remember_log(&mut self, now: Nanos) {
         let end = self.log.len();
-        self.recent.0.replaced = self.log.slice(end.saturating_sub(MAX_REPLACED), end);
-        self.recent.0.replaced_at = now;
+        self.recent.replaced = self.log.slice(end.saturating_sub(MAX_REPLACED), end);
+        self.recent.replaced_at = now;
     }
 
     /// Describes an access to the current version of a znode.

@@ -241,7 +241,7 @@ impl Server {
                 let value = match queued.work {
                     Work::Read(key) => {
                         let read = self.access(key, ctx.elapsed());
-                        self.recent.0.reads.insert(client.0, read);
+                        self.recent.reads.insert(client.0, read);
                         self.tree.get(key)
                     }
                     Work::CasResult => Some(queued.answer),
@@ -302,7 +302,7 @@ impl Server {
         }
         match txn.change {
             Change::SetData(key, _) | Change::SetDataIfVersion(key, ..) => {
-                self.recent.0.write = Some(self.access(key, ctx.elapsed()))
+                self.recent.write = Some(self.access(key, ctx.elapsed()))
             }
             Change::CreateSession if self.established() => {
                 self.leading.session_deadlines.insert(txn.zxid, 0);

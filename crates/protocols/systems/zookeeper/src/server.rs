@@ -221,7 +221,7 @@ impl Server {
 
 impl declare::Role<Member> for Server {
     fn keep_display_state(&mut self, crashed: &Self) {
-        self.recent.0.commit_before_crash = crashed.commit.max(crashed.recent.0.commit_before_crash);
+        self.recent.commit_before_crash = crashed.commit.max(crashed.recent.commit_before_crash);
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {

@@ -49,7 +49,7 @@ messages! {
         Connect: Client Diamond,
         Request: Client Circle "Session request",
         Reply: Client HollowCircle "Session reply",
-        Ping: Client HollowSquare "Session ping",
+        Ping: Client HollowSquare "Session ping" (heartbeat),
         WatchEvent: Gossip Hexagon "Watch event",
     } by hand
 }

@@ -43,7 +43,7 @@ impl Server {
             let owner = self.tree.sessions.get(&session).copied().unwrap_or_default();
             ctx.notable(|| Text::new("zk-expires").with("owner", owner).with("session", session));
             self.expiries += 1;
-            self.recent.0.expiry = Some((session, now));
+            self.recent.expiry = Some((session, now));
             let number = u64::from(ctx.incarnation() & 63) << 24 | self.expiries;
             self.propose(self.id, self.id, number, Change::CloseSession(session, true), ctx);
         }

@@ -2,7 +2,7 @@
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small;
-use netsplit_sim::view::{
+use netsplit_sim::view::{LaneBand, PeerState, TableRow, 
     Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, TreeRow, localized,
 };
 
@@ -50,7 +50,7 @@ fn server_name(node: netsplit_sim::NodeId) -> String {
 /// Adds a fact to a view. Not inlined, to keep the code small.
 #[inline(never)]
 fn add_fact(view: &mut NodeView, label: &'static str, value: String) {
-    view.items.push(Item::Fact(label, value));
+    view.items.push(Item::fact(label, value));
 }
 
 pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
@@ -81,7 +81,7 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
         hue: epoch(txn.zxid) as u32,
         solid: txn.zxid <= server.tree.zxid,
     });
-    view.items.push(Item::Cells("log", cells.collect()));
+    view.items.push(Item::Cells { label: "log", cells: cells.collect() });
     if status.up {
         add_fact(&mut view, "zk-committed", format_zxid(server.tree.zxid));
     } else {
@@ -97,8 +97,8 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
         add_fact(&mut view, "zk-accepted", server.accepted_epoch.to_string());
     }
     let rows =
-        recent.iter().map(|txn| (format_zxid(txn.zxid), format_change(&txn.change), epoch(txn.zxid) as u32));
-    view.items.push(Item::Table("log", rows.collect()));
+        recent.iter().map(|txn| TableRow { name: format_zxid(txn.zxid), value: format_change(&txn.change), hue: epoch(txn.zxid) as u32 });
+    view.items.push(Item::Table { label: "log", rows: rows.collect() });
     view
 }
 
@@ -144,9 +144,9 @@ fn add_volatile_state(server: &Server, view: &mut NodeView) {
         view.items.push(Item::Line(netsplit_sim::view::Text::new(stage)));
         let rows = server.leading.learners.iter().map(|(peer, learner)| {
             let state = if learner.synced { format_zxid(learner.acked_zxid) } else { "-".to_owned() };
-            (*peer, state, epoch(learner.acked_zxid) as u32)
+            PeerState { node: *peer, state, hue: epoch(learner.acked_zxid) as u32 }
         });
-        view.items.push(Item::Matrix("zk-followers", rows.collect()));
+        view.items.push(Item::Matrix { label: "zk-followers", peers: rows.collect() });
     }
     let root = TreeRow { depth: 0, label: "/".to_owned(), value: String::new(), hue: 0 };
     let mut rows = vec![root];
@@ -172,7 +172,7 @@ fn add_volatile_state(server: &Server, view: &mut NodeView) {
             hue: epoch(znode.changed) as u32,
         }));
     }
-    view.items.push(Item::Tree("zk-znodes", rows));
+    view.items.push(Item::Tree { label: "zk-znodes", rows });
 }
 
 pub(super) fn contender(client: &Contender, status: &NodeStatus, detail: Detail) -> NodeView {
@@ -196,7 +196,7 @@ pub(super) fn contender(client: &Contender, status: &NodeStatus, detail: Detail)
     if !client.connected() {
         let silent = status.elapsed.saturating_sub(client.last_heard());
         let timeout = client.config.timeout;
-        view.items.push(Item::Timer("zk-session-left", timeout.saturating_sub(silent), timeout));
+        view.items.push(Item::Timer { label: "zk-session-left", remaining: timeout.saturating_sub(silent), total: timeout });
     }
     add_fact(&mut view, "zk-events", client.events.to_string());
     add_fact(&mut view, "zk-held", client.acquisitions.to_string());
@@ -229,14 +229,10 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
                 if server.established() {
                     leaders += 1;
                     let epoch = server.epoch();
-                    view.bands.push((
-                        "leaders",
-                        localized(
+                    view.bands.push(LaneBand { lane: "leaders", label: localized(
                             "phrase-node-epoch",
                             &[("node", &format_args!("n{}", at + 1)), ("epoch", &epoch)],
-                        ),
-                        epoch as u32,
-                    ));
+                        ), hue: epoch as u32 });
                 }
             }
             Member::Contender(client) => {
@@ -244,7 +240,7 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
                 if client.holds {
                     holders += 1;
                     let child = client.child.unwrap_or(0);
-                    view.bands.push(("holders", format!("p{}", at + 1 - server_count), child));
+                    view.bands.push(LaneBand { lane: "holders", label: format!("p{}", at + 1 - server_count), hue: child });
                 }
             }
         }
@@ -266,7 +262,7 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
 fn commit_before_crashes(members: &[(usize, &Member)]) -> u64 {
     let servers = || members.iter().filter_map(|(_, member)| member.server());
     let last_logged = servers().map(Server::last_zxid).max().unwrap_or(0);
-    let commits = servers().map(|server| server.recent.0.commit_before_crash);
+    let commits = servers().map(|server| server.recent.commit_before_crash);
     commits.filter(|zxid| *zxid <= last_logged).max().unwrap_or(0)
 }
 

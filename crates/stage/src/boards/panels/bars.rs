@@ -1,6 +1,6 @@
 //! Draws rows of segments on a common scale, each followed by its remark.
 
-use netsplit_sim::scene::{Bar, Chip, Fill, Note};
+use netsplit_sim::scene::{BarSegment, Bar, Chip, Fill, Note};
 
 use super::{ROW_FONT, draw_names, name_width};
 use crate::geometry::{Rect, point, rect};
@@ -37,7 +37,7 @@ struct Row<'a> {
 impl Row<'_> {
     fn widths(&self, scale: f64) -> impl Iterator<Item = f64> {
         let segments = self.bar.segments.iter().zip(&self.min_widths);
-        segments.map(move |((length, _), min)| (*length as f64 * scale).max(*min))
+        segments.map(move |(BarSegment { length, .. }, min)| (*length as f64 * scale).max(*min))
     }
 }
 
@@ -51,7 +51,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, bars: &[Bar], area: Rect) {
         let note = if note > 0.0 { (note + ICON_WIDTH + 4.0).min(area.width * 0.7) } else { 0.0 };
         let room = (area.width - note).max(0.0);
         let mut min_widths: Vec<f64> =
-            bar.segments.iter().map(|(_, chip)| min_width(painter, chip)).collect();
+            bar.segments.iter().map(|BarSegment { chip, .. }| min_width(painter, chip)).collect();
         // If the labels do not all fit, the first segments lose theirs.
         for index in 0..min_widths.len() {
             if min_widths.iter().sum::<f64>() > room {
@@ -60,7 +60,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, bars: &[Bar], area: Rect) {
         }
         rows.push(Row { bar, area, room, min_widths });
     }
-    let longest = bars.iter().flat_map(|bar| &bar.segments).map(|(length, _)| *length).max().unwrap_or(0);
+    let longest = bars.iter().flat_map(|bar| &bar.segments).map(|BarSegment { length, .. }| *length).max().unwrap_or(0);
     let (mut scale, mut step) = (0.0, area.width / longest.max(1) as f64);
     for _ in 0..SEARCH_STEPS {
         step /= 2.0;
@@ -76,7 +76,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, bars: &[Bar], area: Rect) {
 fn draw_row(painter: &mut Painter<'_>, row: &Row<'_>, scale: f64) {
     let (area, y) = (row.area, row.area.center().y);
     let mut x = area.x;
-    for ((_, chip), width) in row.bar.segments.iter().zip(row.widths(scale)) {
+    for (BarSegment { chip, .. }, width) in row.bar.segments.iter().zip(row.widths(scale)) {
         let height =
             if chip.label.is_empty() { PLAIN_HEIGHT } else { (area.height * 0.86).clamp(12.5, 44.0) };
         let segment = rect(x, y - height / 2.0, width - SEGMENT_GAP.min(width / 2.0), height);

@@ -1,7 +1,7 @@
 //! Draws watermarks as arrows on an axis of event time, and the windows that they close.
 
 use netsplit_sim::draw;
-use netsplit_sim::scene::{Bar, EventTime, Fill, TimeWindow, Tone, duration};
+use netsplit_sim::scene::{BarSegment, Bar, EventTime, Fill, TimeWindow, Tone, duration};
 use netsplit_sim::time::Nanos;
 
 use super::{MIN_ROW_HEIGHT, ROW_FONT, draw_names, name_width};
@@ -32,7 +32,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, rows: &[Bar], time: &EventTime, ar
     let mut arrows = Vec::new();
     for (row, line) in draw_names(painter, rows, Rect { height: rows_height, ..area }, names, MAX_ROW_HEIGHT)
     {
-        arrows.push((row, line, x_of(row.segments.iter().map(|(length, _)| length).sum())));
+        arrows.push((row, line, x_of(row.segments.iter().map(|BarSegment { length, .. }| length).sum())));
     }
     if windows.height < TEXT_HEIGHT {
         return;
@@ -69,7 +69,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, rows: &[Bar], time: &EventTime, ar
 
 /// Draws an arrow that is solid if it decides the operator's watermark, and dashed if it is pending.
 fn draw_watermark(painter: &mut Painter<'_>, row: &Bar, line: Rect, tip: f64) {
-    let Some((_, chip)) = row.segments.last() else { return };
+    let Some(BarSegment { chip, .. }) = row.segments.last() else { return };
     let (fill, tip) = (chip.fill, tip.max(line.x + 7.0));
     let (y, font) = (line.center().y, if fill == Fill::Solid { bold(ROW_FONT.size) } else { ROW_FONT });
     let (color, stroke) = match fill {
@@ -128,7 +128,7 @@ fn draw_window(painter: &mut Painter<'_>, window: &TimeWindow, area: Rect, x_of:
             dots.push(Rect::around(center, radius * 2.0, radius * 2.0));
         }
     }
-    painter.draw(Figure::Rects(dots, radius), Some(color.into()), None);
+    painter.draw(Figure::Rects { rects: dots, radius }, Some(color.into()), None);
     painter.anchor(&window.chip.id, area);
 }
 

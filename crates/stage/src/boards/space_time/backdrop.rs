@@ -1,7 +1,7 @@
 //! Draws what lies behind the events: phases, regions, outlines and the lanes' lines.
 
 use netsplit_sim::scene::Tone;
-use netsplit_sim::scene::space_time::Region;
+use netsplit_sim::scene::space_time::{LaneSpan, Region};
 
 use super::LINE_HEIGHT;
 use super::plot::Plot;
@@ -34,12 +34,12 @@ pub(super) fn draw(painter: &mut Painter<'_>, plot: &Plot<'_>, whole: Rect) {
     }
     for phase in &diagram.phases {
         let color = if painter.is_subject(&phase.id) { Color::INK } else { Color::MUTED };
-        draw_heading(painter, plot, (phase.from, phase.to), plot.heading_y(), color, &phase.label, &phase.id);
+        draw_heading(painter, plot, LaneSpan { first: phase.from, last: phase.to }, plot.heading_y(), color, &phase.label, &phase.id);
     }
     for region in &diagram.regions {
         // A region that does not reach the top is named at the bottom.
         let (span, y) = match region.spans[..] {
-            [(from, to), .., last] if from >= to => (last, area.bottom() - LINE_HEIGHT * 0.75),
+            [top, .., bottom] if top.first >= top.last => (bottom, area.bottom() - LINE_HEIGHT * 0.75),
             _ => (region.spans.first().copied().unwrap_or_default(), plot.heading_y()),
         };
         let color = painter.color(region.hue, Tone::Normal);
@@ -54,8 +54,8 @@ pub(super) fn draw_outline(painter: &mut Painter<'_>, area: Rect, tone: Tone) {
 
 fn draw_region(painter: &mut Painter<'_>, plot: &Plot<'_>, region: &Region) {
     let color = painter.color(region.hue, Tone::Normal);
-    let right = edge(plot, region, |span| span.1);
-    let mut corners = edge(plot, region, |span| span.0);
+    let right = edge(plot, region, |span| span.last);
+    let mut corners = edge(plot, region, |span| span.first);
     corners.extend(right.iter().rev());
     painter.polygon(corners, Some(color.at(if region.hue == 0 { 0.06 } else { 0.15 })), None);
     if region.is_cut {
@@ -64,11 +64,11 @@ fn draw_region(painter: &mut Painter<'_>, plot: &Plot<'_>, region: &Region) {
 }
 
 pub(super) fn cuts(plot: &Plot<'_>) -> impl Iterator<Item = Vec<Point>> {
-    plot.diagram.regions.iter().filter(|region| region.is_cut).map(|region| edge(plot, region, |span| span.1))
+    plot.diagram.regions.iter().filter(|region| region.is_cut).map(|region| edge(plot, region, |span| span.last))
 }
 
 /// Returns one side of a region, from the top of the plot to its bottom.
-fn edge(plot: &Plot<'_>, region: &Region, side: fn(&(u64, u64)) -> u64) -> Vec<Point> {
+fn edge(plot: &Plot<'_>, region: &Region, side: fn(&LaneSpan) -> u64) -> Vec<Point> {
     let steps = if region.is_cut { CURVE_STEPS } else { 1 };
     let mut previous = point(plot.x(region.spans.first().map_or(0, side)), plot.area.y);
     let mut points = vec![previous];
@@ -89,14 +89,14 @@ fn edge(plot: &Plot<'_>, region: &Region, side: fn(&(u64, u64)) -> u64) -> Vec<P
 fn draw_heading(
     painter: &mut Painter<'_>,
     plot: &Plot<'_>,
-    span: (u64, u64),
+    span: LaneSpan,
     y: f64,
     color: Color,
     label: &str,
     id: &str,
 ) {
     let (text, font) = (painter.translate(label), plot.heading_font());
-    let (left, right, half) = (plot.x(span.0), plot.x(span.1), font.width(&text) / 2.0 + 2.0);
+    let (left, right, half) = (plot.x(span.first), plot.x(span.last), font.width(&text) / 2.0 + 2.0);
     let x = ((left + right) / 2.0).max(plot.area.x + half).min(plot.area.right() - half);
     let places: Vec<_> =
         (0..plot.heading_rows).map(|row| (point(x, y + row as f64 * LINE_HEIGHT), Align::Center)).collect();

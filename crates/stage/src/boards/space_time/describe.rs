@@ -81,14 +81,14 @@ fn messages(words: &Words<'_>, diagram: &SpaceTime, arrows: &[Arrow]) -> String 
             .map_or(String::new(), |lane| headers::name(words.snapshot, &lane.header, false))
     };
     let first = &arrows[0];
-    let receivers: Vec<String> = arrows.iter().map(|arrow| name(arrow.to.0)).collect();
-    let (from, to) = (name(first.from.0), words.list(&receivers));
+    let receivers: Vec<String> = arrows.iter().map(|arrow| name(arrow.to.lane)).collect();
+    let (from, to) = (name(first.from.lane), words.list(&receivers));
     let route = match first.delivery {
         Delivery::Lost => text!("space-time-board-lost", from = from, to = to),
         Delivery::InFlight(_) => text!("space-time-board-in-flight", from = from, to = to),
         _ => text!("space-time-board-arrived", from = from, to = to),
     };
-    let phase = diagram.phases.iter().find(|phase| (phase.from..phase.to).contains(&first.from.1));
+    let phase = diagram.phases.iter().find(|phase| (phase.from..phase.to).contains(&first.from.position));
     let style = meaning(diagram, Sample::Arrow(first.line, first.hue, first.tone));
     words.sentence(&route, &[phase.map_or("", |phase| &phase.label), &first.label, style])
 }

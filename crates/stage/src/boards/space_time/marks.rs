@@ -1,6 +1,6 @@
 //! Draws waits, arrows and events, and their samples for the legend.
 
-use netsplit_sim::scene::space_time::{Arrow, Delivery, Event, Line, Sample, Symbol, Wait};
+use netsplit_sim::scene::space_time::{LanePoint, Arrow, Delivery, Event, Line, Sample, Symbol, Wait};
 use netsplit_sim::scene::{Fill, SpaceTime, Tone};
 
 use super::backdrop::draw_outline;
@@ -43,7 +43,7 @@ fn draw_wait(painter: &mut Painter<'_>, plot: &Plot<'_>, wait: &Wait) -> Label {
     let (left, half) = (plot.x(wait.from), plot.radius());
     let area = rect(left, plot.y(wait.lane) - half, (plot.x(wait.to) - left).max(2.0), half * 2.0);
     let color = painter.color(wait.hue, wait.tone);
-    painter.focus(painter.is_subject(&wait.id) || plot.is_in_spotlight(painter, (wait.lane, wait.from)));
+    painter.focus(painter.is_subject(&wait.id) || plot.is_in_spotlight(painter, LanePoint { lane: wait.lane, position: wait.from }));
     draw_bar(painter, area, color);
     painter.taken.push(area);
     painter.anchor(&wait.id, area);
@@ -61,18 +61,18 @@ fn arrow_path(plot: &Plot<'_>, arrow: &Arrow) -> Option<Vec<Point>> {
     if from.distance(to) < 1.0 {
         return None;
     }
-    let target = plot.diagram.events.iter().find(|event| (event.lane, event.at) == arrow.to);
+    let target = plot.diagram.events.iter().find(|event| event.point() == arrow.to);
     let gap = target.map_or(0.0, |event| outer_radius(plot, event) + 1.0);
     // An arrow bends around an event on a lane that it passes, so that it does not seem to start there.
-    let passed_lanes = arrow.from.0.min(arrow.to.0) + 1..arrow.from.0.max(arrow.to.0);
+    let passed_lanes = arrow.from.lane.min(arrow.to.lane) + 1..arrow.from.lane.max(arrow.to.lane);
     let is_in_the_way = |event: &Event| {
         let size = outer_radius(plot, event) * 2.0;
         passed_lanes.contains(&event.lane)
-            && Rect::around(plot.point((event.lane, event.at)), size, size).is_crossed_by(from, to)
+            && Rect::around(plot.point(event.point()), size, size).is_crossed_by(from, to)
     };
     let direction = from.direction(to);
     let end = to.step(direction, -gap, 0.0);
-    if arrow.from.0 != arrow.to.0 && !plot.diagram.events.iter().any(is_in_the_way) {
+    if arrow.from.lane != arrow.to.lane && !plot.diagram.events.iter().any(is_in_the_way) {
         return Some(vec![from, end]);
     }
     let bend = (plot.pitch() * 0.3).min(22.0);
@@ -112,7 +112,7 @@ fn draw_arrow(
     let mut anchor = point_on(&path, 1.0);
     match arrow.delivery {
         Delivery::Lost => {
-            let fraction = 1.0 - LOST_GAP / arrow.from.0.abs_diff(arrow.to.0).max(1) as f64;
+            let fraction = 1.0 - LOST_GAP / arrow.from.lane.abs_diff(arrow.to.lane).max(1) as f64;
             anchor = point_on(&path, fraction);
             path = shortened(&path, fraction);
             draw_line(painter, path.clone(), arrow.line, color, true);
@@ -162,10 +162,10 @@ fn outer_radius(plot: &Plot<'_>, event: &Event) -> f64 {
 }
 
 fn draw_event(painter: &mut Painter<'_>, plot: &Plot<'_>, event: &Event) -> Label {
-    let (center, radius) = (plot.point((event.lane, event.at)), outer_radius(plot, event));
+    let (center, radius) = (plot.point(event.point()), outer_radius(plot, event));
     let color = if event.is_selected { Color::INK } else { painter.color(event.hue, event.tone) };
     let is_in_spotlight =
-        painter.is_subject(&event.id) || plot.is_in_spotlight(painter, (event.lane, event.at));
+        painter.is_subject(&event.id) || plot.is_in_spotlight(painter, event.point());
     painter.focus(is_in_spotlight || event.tone == Tone::Bad);
     if event.is_selected {
         painter.circle(center, radius, Some(Color::SURFACE.into()), Some(color.stroke(2.0)));

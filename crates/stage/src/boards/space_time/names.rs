@@ -136,7 +136,7 @@ fn draw_network_faults(painter: &mut Painter<'_>, plot: &Plot<'_>, left: f64) {
             _ => continue,
         };
         if painter.is_editable
-            && let Some((from, to)) = y_of(link.ends.0).zip(y_of(link.ends.1))
+            && let Some((from, to)) = y_of(link.ends.from).zip(y_of(link.ends.to))
         {
             let (inner, outer) = (plot.area.x, plot.area.x - GAP);
             let corners = vec![point(inner, from), point(outer, from), point(outer, to), point(inner, to)];

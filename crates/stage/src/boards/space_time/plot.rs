@@ -1,5 +1,6 @@
 //! Converts lanes and positions to coordinates, and decides which of them are in the spotlight.
 
+use netsplit_sim::scene::space_time::{LaneSpan, LanePoint};
 use netsplit_sim::scene::SpaceTime;
 
 use super::LINE_HEIGHT;
@@ -28,7 +29,7 @@ fn ticks(diagram: &SpaceTime) -> Vec<u64> {
     let mut ticks = vec![from, to];
     if diagram.is_ordinal {
         diagram.events.iter().for_each(|event| ticks.push(event.at));
-        diagram.arrows.iter().for_each(|arrow| ticks.extend([arrow.from.1, arrow.to.1]));
+        diagram.arrows.iter().for_each(|arrow| ticks.extend([arrow.from.position, arrow.to.position]));
         diagram.waits.iter().for_each(|wait| ticks.extend([wait.from, wait.to]));
         diagram.phases.iter().for_each(|phase| ticks.extend([phase.from, phase.to]));
         ticks.retain(|at| (from..=to).contains(at));
@@ -85,7 +86,7 @@ impl<'a> Plot<'a> {
         if at <= self.diagram.from { self.area.x } else { self.unclipped_x(at).min(self.area.right()) }
     }
 
-    pub(crate) fn point(&self, (lane, at): (usize, u64)) -> Point {
+    pub(crate) fn point(&self, LanePoint { lane, position: at }: LanePoint) -> Point {
         point(self.unclipped_x(at), self.y(lane))
     }
 
@@ -100,12 +101,12 @@ impl<'a> Plot<'a> {
     }
 
     /// Returns whether the spotlight is on the board, or on a lane, phase or region with this point.
-    pub(crate) fn is_in_spotlight(&self, painter: &Painter<'_>, (lane, at): (usize, u64)) -> bool {
+    pub(crate) fn is_in_spotlight(&self, painter: &Painter<'_>, LanePoint { lane, position: at }: LanePoint) -> bool {
         let SpaceTime { phases, regions, .. } = self.diagram;
-        let contains = |(from, to): &(u64, u64)| (*from..=*to).contains(&at);
+        let contains = |span: &LaneSpan| (span.first..=span.last).contains(&at);
         painter.is_subject("board")
             || self.is_lane_subject(painter, lane)
-            || phases.iter().any(|it| contains(&(it.from, it.to)) && painter.is_subject(&it.id))
+            || phases.iter().any(|it| (it.from..=it.to).contains(&at) && painter.is_subject(&it.id))
             || regions.iter().any(|it| it.spans.get(lane).is_some_and(contains) && painter.is_subject(&it.id))
     }
 }

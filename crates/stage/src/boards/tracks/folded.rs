@@ -1,6 +1,6 @@
 //! Draws a folded log: a block for the entries on which all nodes agree, and cells with a command and a term for the rest.
 
-use netsplit_sim::scene::{Fill, Folding, Span, SpanForm, Tone, Track, Tracks, count};
+use netsplit_sim::scene::{AxisTick, Fill, Folding, Span, SpanForm, Tone, Track, Tracks, count};
 use netsplit_sim::text;
 use netsplit_sim::view::localized;
 
@@ -229,8 +229,8 @@ impl Log<'_> {
 
     fn draw_indices(&self, painter: &mut Painter<'_>, strip: Rect) {
         self.draw_caption(painter, strip, &self.tracks.axis);
-        let name = |position: u64| match self.tracks.ticks.iter().find(|(at, _)| *at == position) {
-            Some((_, label)) => Some(label.clone()),
+        let name = |position: u64| match self.tracks.ticks.iter().find(|AxisTick { position: at, .. }| *at == position) {
+            Some(AxisTick { label, .. }) => Some(label.clone()),
             None => self.tracks.ticks.is_empty().then(|| count(position + 1)),
         };
         for column in &self.columns {

@@ -1,6 +1,6 @@
 //! The cards of one row's versions, and the tags that name readers and locks.
 
-use netsplit_sim::scene::transactions::VersionRow;
+use netsplit_sim::scene::transactions::{RowVersion, VersionRow};
 use netsplit_sim::scene::{Chip, Fill};
 
 use super::{COMPACT, Scale, elide};
@@ -51,7 +51,7 @@ pub(super) fn arrange<'a>(
     let slots = (((area.width + arrow) / (MIN_CARD_WIDTH + arrow)) as usize).min(row.versions.len()).max(2);
     let mut versions: Vec<_> = row.versions.iter().enumerate().collect();
     while versions.len() > slots {
-        versions.remove(versions.iter().position(|(_, (_, readers))| readers.label.is_empty()).unwrap_or(0));
+        versions.remove(versions.iter().position(|(_, RowVersion { tag: readers, .. })| readers.label.is_empty()).unwrap_or(0));
     }
     let pitch = (area.width + arrow) / slots as f64;
     let tag_room = |text: &str| {
@@ -59,7 +59,7 @@ pub(super) fn arrange<'a>(
         if is_on_card { tag_width(&painter.translate(text)) + TAG_MARGIN * 2.0 } else { 2.0 }
     };
     let mut cards = Vec::new();
-    for (slot, (index, (version, readers))) in versions.into_iter().enumerate() {
+    for (slot, (index, RowVersion { value: version, tag: readers })) in versions.into_iter().enumerate() {
         let label = painter.translate(&version.label);
         let meaning = painter.translate(row.meanings.get(index).map_or("", String::as_str));
         let meaning_width =

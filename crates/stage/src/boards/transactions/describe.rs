@@ -1,6 +1,6 @@
 //! Puts the board into words, for screen readers.
 
-use netsplit_sim::scene::transactions::Transactions;
+use netsplit_sim::scene::transactions::{RowVersion, DependencyEdge, Transactions};
 use netsplit_sim::scene::{Header, Note};
 use netsplit_sim::text;
 
@@ -31,7 +31,7 @@ pub(crate) fn describe(words: &Words<'_>, board: &Transactions, lines: &mut Vec<
             lines.push(who + ".");
             continue;
         }
-        let versions = row.versions.iter().enumerate().map(|(index, (version, readers))| {
+        let versions = row.versions.iter().enumerate().map(|(index, RowVersion { value: version, tag: readers })| {
             let meaning = row.meanings.get(index).map_or("", String::as_str);
             let message = text!("speech-row-version", who = who, what = words.text(&version.label));
             words.sentence(&message, &[meaning, &version.detail, &readers.label])
@@ -41,5 +41,5 @@ pub(crate) fn describe(words: &Words<'_>, board: &Transactions, lines: &mut Vec<
         lines.push(words.row(&who, versions.chain([locks]).collect(), &Note::default()));
     }
     lines.push(words.sentence(&graph.title, &[&graph.conclusion.text]));
-    lines.extend(graph.edges.iter().map(|(.., label)| words.sentence(label, &[])));
+    lines.extend(graph.edges.iter().map(|DependencyEdge { label, .. }| words.sentence(label, &[])));
 }

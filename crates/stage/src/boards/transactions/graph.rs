@@ -1,7 +1,7 @@
 //! The dependencies between transactions. Two transactions face each other, with the labels on their arrows. More of
 //! them form a ring, with the labels beside it.
 
-use netsplit_sim::scene::transactions::DependencyGraph;
+use netsplit_sim::scene::transactions::{DependencyEdge, DependencyGraph};
 use netsplit_sim::scene::{Chip, Tone};
 use netsplit_sim::text;
 
@@ -56,7 +56,7 @@ fn draw_edges(painter: &mut Painter<'_>, graph: &DependencyGraph, area: Rect, sc
         area.center().offset(if index == 0 { -reach } else { reach }, 0.0)
     };
     let bend = if count > 2 { 4.0 } else { area.height * 0.17 };
-    for (from, to, _) in &graph.edges {
+    for DependencyEdge { from, to, .. } in &graph.edges {
         let points = curve(center(*from), center(*to), radius, bend);
         painter.arrow(points, 1.7, tone_color(graph.tone, Color::MUTED));
     }
@@ -66,7 +66,7 @@ fn draw_edges(painter: &mut Painter<'_>, graph: &DependencyGraph, area: Rect, sc
     if count > 2 {
         return draw_list(painter, graph, area.trim_left(ring.width + scale.margin), scale);
     }
-    for (from, to, label) in &graph.edges {
+    for DependencyEdge { from, to, label } in &graph.edges {
         // A long label has to clear the circles as well as its arrow.
         let rise = (bend + scale.line_height * 0.7).max(radius + scale.small_font.size / 2.0 + 3.0);
         let at = area.center().offset(0.0, if from < to { -rise } else { rise });
@@ -100,7 +100,7 @@ fn draw_list(painter: &mut Painter<'_>, graph: &DependencyGraph, area: Rect, sca
     let capacity = (area.height / line_height) as usize;
     let lines_per_label = (capacity / graph.edges.len().max(1)).max(1);
     let mut lines = Vec::new();
-    for (.., label) in graph.edges.iter().take(capacity) {
+    for DependencyEdge { label, .. } in graph.edges.iter().take(capacity) {
         lines.extend(wrap(scale.small_font, &painter.translate(label), area.width, lines_per_label));
     }
     let top = area.center().y - (lines.len() as f64 - 1.0) * line_height / 2.0;

@@ -1,5 +1,6 @@
 //! Draws the pointers and hops between the nodes of a ring.
 
+use netsplit_sim::network::DirectedLink;
 use netsplit_sim::math::sqrt;
 use netsplit_sim::scene::Tone;
 use netsplit_sim::scene::overlay::{Link, LinkKind, RingOverlay};
@@ -46,7 +47,7 @@ pub(super) fn draw<'a>(
         }
         painter.record_link(picture, [link.from, link.to], &points);
         if link.kind == LinkKind::Hop {
-            picture.lines.push((link.from, link.to));
+            picture.lines.push(DirectedLink { from: link.from, to: link.to });
             hops.push((link, points.clone()));
         }
         stroke(painter, link.kind, points, color, if is_thin { 0.6 } else { 1.0 });

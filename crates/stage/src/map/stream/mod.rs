@@ -10,6 +10,7 @@ mod items;
 mod lanes;
 mod layout;
 
+use netsplit_sim::network::DirectedLink;
 use netsplit_sim::scene::{Operator, StreamGraph};
 
 pub(crate) use self::describe::describe;
@@ -48,7 +49,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     for lane in &lanes {
         painter.record_link(picture, [lane.channel.from, lane.channel.to], &lane.entry);
     }
-    picture.lines.extend(graph.channels.iter().map(|channel| (channel.from, channel.to)));
+    picture.lines.extend(graph.channels.iter().map(|channel| DirectedLink::new(channel.from, channel.to)));
     painter.focus(true);
     for place in &layout.nodes {
         let Some(actor) = snapshot.actor(place.id) else { continue };
@@ -99,7 +100,7 @@ fn draw_faulty_links(painter: &mut Painter<'_>, graph: &StreamGraph, picture: &m
         if !is_faulty || graph.channels.iter().any(|channel| link.joins(channel.from, channel.to)) {
             continue;
         }
-        let Some(route) = picture.route(link.ends.0, link.ends.1) else { continue };
+        let Some(route) = picture.route(link.ends.from, link.ends.to) else { continue };
         if link.state == LinkState::OneWayCut {
             super::lines::draw_one_way_cut(painter, &route, picture);
         } else if link.state == LinkState::Cut {
@@ -108,7 +109,7 @@ fn draw_faulty_links(painter: &mut Painter<'_>, graph: &StreamGraph, picture: &m
         } else {
             painter.line(route.points(), Color::BAD.stroke(1.0).faded(0.5).dashed());
         }
-        painter.record_link(picture, link.ends.into(), &route.points());
+        painter.record_link(picture, [link.ends.from, link.ends.to], &route.points());
         picture.lines.push(link.ends);
     }
 }

@@ -1,6 +1,6 @@
 //! Fits services and clients into the gaps between the servers, which never move for them.
 
-use netsplit_sim::scene::Topology;
+use netsplit_sim::scene::{ClientServer, Topology};
 
 use super::layout::{Layout, STATE_HEIGHT};
 use crate::geometry::{Point, Rect, point};
@@ -57,14 +57,14 @@ pub(super) fn place_clients(
         |id: u32| topology.servers.iter().position(|server| *server == id).map(|i| layout.centers[i]);
     let edges: Vec<(Point, Point)> = super::edges::declared(topology)
         .iter()
-        .filter_map(|(a, b)| center_of(*a).zip(center_of(*b)))
+        .filter_map(|[a, b]| center_of(*a).zip(center_of(*b)))
         .collect();
     let has_state =
         |node: &&NodePlace| painter.snapshot.actor(node.id).is_some_and(|actor| !actor.state.text.is_empty());
     let state_area =
         |node: &NodePlace| Rect::around(point(node.body.center().x, node.body.bottom() + 10.0), 90.0, 12.0);
     let server_states: Vec<Rect> = nodes.iter().filter(has_state).map(state_area).collect();
-    for (client, server) in &topology.clients {
+    for ClientServer { client, server } in &topology.clients {
         let actor = painter.snapshot.actor(*client);
         let actor = actor.filter(|actor| !actor.state.text.is_empty() || painter.is_subject(&actor.name));
         let Some((actor, center)) = actor.zip(center_of(*server)) else { continue };

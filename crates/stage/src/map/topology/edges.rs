@@ -1,5 +1,6 @@
 //! Draws the lines between neighbors, and the flows along them.
 
+use netsplit_sim::network::DirectedLink;
 use netsplit_sim::scene::{Tone, Topology};
 
 use crate::geometry::Point;
@@ -12,16 +13,22 @@ use crate::shape::{Color, Figure};
 const MAX_EDGES_PER_SERVER: usize = 3;
 
 /// Returns the edges to draw.
-pub(super) fn declared(topology: &Topology) -> &[(u32, u32)] {
+pub(super) fn declared(topology: &Topology) -> &[[u32; 2]] {
     if topology.edges.len() > topology.servers.len() * MAX_EDGES_PER_SERVER { &[] } else { &topology.edges }
+}
+
+/// The [`declared`] edges, and those from the clients to their servers.
+pub(super) fn links(topology: &Topology) -> impl Iterator<Item = [u32; 2]> {
+    let to_servers = topology.clients.iter().map(|it| [it.client, it.server]);
+    declared(topology).iter().copied().chain(to_servers)
 }
 
 /// Draws the edges, and a line from each visible client to its server, unless the picture has that line.
 pub(super) fn draw(painter: &mut Painter<'_>, topology: &Topology, picture: &mut Picture) {
     let snapshot = painter.snapshot;
     let (mut open, mut blocked) = (Vec::new(), Vec::new());
-    for &(a, b) in declared(topology).iter().chain(&topology.clients) {
-        let has_own_line = picture.lines.contains(&(a, b)) || picture.lines.contains(&(b, a));
+    for [a, b] in links(topology) {
+        let has_own_line = picture.has_line(a, b);
         if has_own_line {
             continue;
         }
@@ -33,7 +40,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, topology: &Topology, picture: &mut
         let paths = if is_blocked { &mut blocked } else { &mut open };
         paths.push(route.points());
         painter.record_link(picture, [a, b], &route.points());
-        picture.lines.push((a, b));
+        picture.lines.push(DirectedLink { from: a, to: b });
     }
     let stroke = Color::STRONG_LINE.stroke(1.0);
     for (paths, stroke) in [(open, stroke.faded(0.55)), (blocked, stroke.dotted())] {

@@ -104,7 +104,7 @@ fn draw_nodes(painter: &mut Painter<'_>, topology: &Topology, picture: &Picture,
         return;
     }
     // States make way for the edges where they can, so that those stay straight.
-    for &(a, b) in edges::declared(topology).iter().chain(&topology.clients) {
+    for [a, b] in edges::links(topology) {
         if let Some(route) = picture.route(a, b) {
             painter.record_link(picture, [a, b], &route.points());
         }

@@ -1,4 +1,4 @@
-use netsplit_sim::scene::{Annotation, Board, Chip, Header, Row, Table, Tone, Topology, TopologyShape};
+use netsplit_sim::scene::{ClientServer, Annotation, Board, Chip, Header, Row, Table, Tone, Topology, TopologyShape};
 
 use crate::{Actor, Figure, Options, Partition, Picture, Snapshot, Status, describe_board};
 
@@ -19,7 +19,7 @@ fn quiet(shape: TopologyShape, count: u32) -> Snapshot {
     (topology.title, topology.subtitle) = ("Your nodes".to_owned(), "100 ms per hop".to_owned());
     topology.shape = shape;
     topology.servers = (0..count).collect();
-    topology.clients = (0..count * 2).map(|index| (count + 1 + index, index % count)).collect();
+    topology.clients = (0..count * 2).map(|index| ClientServer { client: count + 1 + index, server: index % count }).collect();
     topology.legend = vec![Chip::new("Has value 612").hue(5), Chip::new("Lacks it")];
     snapshot.scene.topology = Some(topology);
     snapshot
@@ -72,7 +72,7 @@ fn a_client_appears_while_it_has_a_request_or_is_selected() {
     let picture = Picture::new(&snapshot, &options);
     let cards = picture.nodes[25..].iter().map(|node| snapshot.actors[node.id as usize].name.as_str());
     assert_eq!(cards.collect::<Vec<_>>(), ["lin-kv", "c0", "c3"]);
-    assert!(picture.lines.contains(&(26, 0)));
+    assert!(picture.has_line(26, 0));
 }
 
 #[test]

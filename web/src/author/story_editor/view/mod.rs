@@ -6,6 +6,7 @@ mod moment;
 mod picks;
 mod player;
 
+use netsplit_lab::Nanos;
 use netsplit_lab::i18n::numbers::normalize_input;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::{Duration, limits};
@@ -54,8 +55,8 @@ impl View<'_> {
         })
     }
 
-    /// The playhead's time, or the time that it is moving to (ns).
-    fn now(&self) -> u64 {
+    /// The playhead's time, or the time that it is moving to.
+    fn now(&self) -> Nanos {
         self.session.seek_target.unwrap_or(self.session.now())
     }
 
@@ -110,8 +111,8 @@ impl View<'_> {
             .on_input(self.cx.dispatch.reform(to_msg))
     }
 
-    /// Renders a field for a time up to `latest` (ns).
-    fn time_field(&self, key: &str, time: Option<u64>, latest: u64, to_edit: fn(u64) -> Edit) -> El {
+    /// Renders a field for a time up to `latest`.
+    fn time_field(&self, key: &str, time: Option<Nanos>, latest: Nanos, to_edit: fn(u64) -> Edit) -> El {
         let to_msg = move |event: Event| -> Intent {
             let text = normalize_input(&input_value(&event));
             match text.parse::<Duration>().or_else(|_| format!("{text}s").parse()) {

@@ -1,19 +1,20 @@
 //! Measures where an endpoint's recent requests spent their time, and lays the means out as a waterfall.
 
+use netsplit_lab::Nanos;
 use netsplit_lab::run::design::{Action, Ending, Run, Span, SpanKind};
 use netsplit_lab::scenario::design::{Part, Step, StepKind, StepPath};
 
-/// The age (ns) of the oldest span that counts.
-const WINDOW: u64 = 5_000_000_000;
+/// The age of the oldest span that counts.
+const WINDOW: Nanos = 5_000_000_000;
 /// Limits on the work for one render.
 const MAX_SPANS: usize = 20_000;
 const MAX_REQUESTS: usize = 500;
 
-/// The mean time (ns) of a step or of the endpoint's own work, over the requests that ran it.
+/// The mean time of a step or of the endpoint's own work, over the requests that ran it.
 pub struct Bar {
     pub path: StepPath,
-    pub start: u64,
-    pub duration: u64,
+    pub start: Nanos,
+    pub duration: Nanos,
 }
 
 /// The course of a request that runs every step, each for its mean time. A step that no request ran has no bar.

@@ -1,5 +1,6 @@
 //! The details of a card: a chip for each node, and badges for its faults, its queue or the harm that it did.
 
+use netsplit_lab::present::frame::BadgeFrame;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::text::{translate, translate_count};
 use netsplit_lab::run::design::PartStats;
@@ -109,7 +110,7 @@ pub(super) fn badge(status: &Status, part: usize) -> Option<El> {
 /// Returns the kind and the description of the first fault of a part's running nodes.
 pub fn fault_text(status: &Status, part: usize) -> Option<(&str, String)> {
     let running = status.nodes[part].iter().filter(|node| node.is_running);
-    let (kind, amount) = running.flat_map(|node| &node.faults).next()?;
+    let BadgeFrame { kind, amount } = running.flat_map(|node| &node.faults).next()?;
     let label = &catalog().faults.iter().find(|decl| decl.kind == *kind)?.label;
     Some((kind, format!("{label} {amount}")))
 }

@@ -2,7 +2,7 @@
 
 use netsplit_lab::NodeFrame;
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::present::frame::NodeStatus;
+use netsplit_lab::present::frame::{BadgeFrame, NodeStatus};
 use netsplit_lab::scenario::monitoring::NODES;
 
 use crate::build::design::faults::node_faults;
@@ -21,7 +21,7 @@ pub(super) fn monitoring_servers(page: &Page<'_>) -> Option<El> {
             NodeStatus::Crashed => Some(raw_message("status-crashed")),
             NodeStatus::Paused => Some(raw_message("status-paused")),
             _ => fault
-                .and_then(|(kind, _)| run.catalog.faults.iter().find(|decl| decl.kind == kind))
+                .and_then(|BadgeFrame { kind, .. }| run.catalog.faults.iter().find(|decl| decl.kind == kind))
                 .map(|decl| decl.label.as_str()),
         };
         let is_selected = match &stage.partition {

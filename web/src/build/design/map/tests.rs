@@ -1,3 +1,5 @@
+use netsplit_lab::stage::Size;
+
 use super::card::{limiting_resource, short_subtitle};
 use super::endpoints::{Focus, listed_endpoints};
 use super::pills::place_pills;
@@ -117,7 +119,7 @@ fn the_board_shows_each_clients_tokens_and_the_rejections_behind_a_balancer() {
 fn an_image_has_every_part_the_endpoints_and_the_selected_path() {
     let status = status_after(SHOP, 2);
     let focus = Focus::new(&status, ("shop", 0));
-    let (svg, (width, height)) = image::draw(&status, focus.as_ref(), "<Shop>");
+    let (svg, Size { width, height }) = image::draw(&status, focus.as_ref(), "<Shop>");
     let parts = status.design.parts.iter().map(|part| part.label());
     for text in parts.chain(["POST /buy", "3: In parallel", "Path of GET /item, with its step numbers"]) {
         assert!(svg.contains(&format!(">{text}</text>")), "{text} is missing from {svg}");

@@ -1,7 +1,7 @@
 //! Draws a design's board: the circuit breakers and the gauges of the parts that a moment is about.
 
 use netsplit_lab::stage::drawing::{Drawing, LABEL_SIZE, Paragraph};
-use netsplit_lab::stage::{Color, Rect, bold, rect, regular};
+use netsplit_lab::stage::{point, Color, Rect, bold, rect, regular};
 
 use crate::build::design::map::board::{MAX_GAUGES, cell_count, cell_unit, unit_label};
 use crate::build::design::mechanism::{Gauge, Mechanism};
@@ -58,7 +58,7 @@ fn draw_panel(
 fn draw_gauge(drawing: &mut Drawing, area: Rect, gauge: &Gauge, row_length: u64) -> f64 {
     let (font, unit) = (regular(LABEL_SIZE), cell_unit(gauge));
     let (mut x, mut y) =
-        (area.x + drawing.label((area.x, area.y), bold(LABEL_SIZE), Color::INK, &gauge.title) + 8.0, area.y);
+        (area.x + drawing.label(point(area.x, area.y), bold(LABEL_SIZE), Color::INK, &gauge.title) + 8.0, area.y);
     let keys = gauge.shares.iter().map(|share| (share.label.clone(), Some(share.tone)));
     for (label, tone) in keys.chain(unit_label(unit).map(|label| (label, None))) {
         let indent = tone.map_or(0.0, |_| 11.0);
@@ -68,7 +68,7 @@ fn draw_gauge(drawing: &mut Drawing, area: Rect, gauge: &Gauge, row_length: u64)
         if let Some(tone) = tone {
             draw_cells(drawing, &[rect(x, y + 3.0, 7.5, 7.5)], tone);
         }
-        x += indent + drawing.label((x + indent, y), font, Color::MUTED, &label) + 8.0;
+        x += indent + drawing.label(point(x + indent, y), font, Color::MUTED, &label) + 8.0;
     }
     let (top, pitch) = (y + LINE_HEIGHT + 2.0, (area.width / row_length as f64).min(MAX_CELL_PITCH));
     // Narrow cells become stripes.

@@ -77,8 +77,8 @@ fn draw_full(drawing: &mut Drawing, area: Rect, status: &Status, index: usize) {
     let gap = (area.width - figures.iter().map(width).sum::<f64>()) / (figures.len() - 1) as f64;
     let mut x = area.x;
     for figure in &figures {
-        drawing.label((x, area.y + 43.0), value_font, figure_color(figure, Color::INK), &figure.value);
-        drawing.label((x, area.y + 57.0), label_font, Color::FAINT, figure.label);
+        drawing.label(point(x, area.y + 43.0), value_font, figure_color(figure, Color::INK), &figure.value);
+        drawing.label(point(x, area.y + 57.0), label_font, Color::FAINT, figure.label);
         x += width(figure) + gap;
     }
     if category_of(part) != Category::Users {
@@ -150,7 +150,7 @@ fn draw_nodes(drawing: &mut Drawing, area: Rect, nodes: &[NodeState]) {
         }
         let (y, color) =
             (area.y + LINE_HEIGHT / 2.0, if is_troubled(node) { Color::BAD } else { Color::FAINT });
-        let width = drawing.label((x + crown_width(node), area.y), font, color, node.short_name());
+        let width = drawing.label(point(x + crown_width(node), area.y), font, color, node.short_name());
         if node.is_leader {
             draw_crown(drawing, point(x + 5.0, y));
         } else if !node.is_running {

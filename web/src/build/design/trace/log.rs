@@ -3,15 +3,15 @@
 //! Time is divided into *columns*, each of which keeps a few requests. The columns double in width whenever there
 //! would be too many.
 
-use netsplit_lab::Experiment;
+use netsplit_lab::{Nanos, Experiment};
 use netsplit_lab::run::design::{Effect, Ending, LostRequest, Run, Span, SpanKind};
 use netsplit_lab::scenario::Scenario;
 
 use super::Subject;
 
 const MAX_COLUMNS: u64 = 400;
-/// The width of a column at the start of a run (ns).
-const FIRST_COLUMN_WIDTH: u64 = 10_000_000;
+/// The width of a column at the start of a run.
+const FIRST_COLUMN_WIDTH: Nanos = 10_000_000;
 /// The most requests that are kept for each kind of end-to-end problem.
 const MAX_FLAGGED: usize = 200;
 /// The most overdue requests that are kept.
@@ -75,8 +75,8 @@ pub struct RequestLog {
     pub flagged: Vec<Sample>,
     /// A sample of the requests that are overdue at the cursor. Each has its start as `end`, and its age as `latency`.
     pub overdue: Vec<Sample>,
-    /// The age of the oldest open request (ns).
-    longest_wait: u64,
+    /// The age of the oldest open request.
+    longest_wait: Nanos,
 }
 
 impl RequestLog {
@@ -121,8 +121,8 @@ impl RequestLog {
         self.longest_wait = tally.open_start_times().min().map_or(0, |start| now - start);
     }
 
-    /// The longest response time so far (ns), counting a request that is still waiting with its age.
-    pub fn slowest(&self) -> u64 {
+    /// The longest response time so far, counting a request that is still waiting with its age.
+    pub fn slowest(&self) -> Nanos {
         self.samples().map(|sample| sample.latency).fold(self.longest_wait, u64::max)
     }
 

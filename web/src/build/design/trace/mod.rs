@@ -18,7 +18,7 @@ pub mod update;
 pub mod view;
 mod waterfall;
 
-use netsplit_lab::Experiment;
+use netsplit_lab::{Nanos, Experiment};
 use netsplit_lab::i18n::text::translate_count;
 use netsplit_lab::present::titles::fault_descriptions;
 use netsplit_lab::run::design::{Finding, LostRequest, Trace};
@@ -33,8 +33,8 @@ use self::waterfall::Row;
 const MAX_REQUESTS: usize = 4;
 /// The number of recent requests among which failed and slow ones are looked for.
 const RECENT_REQUESTS: usize = 2000;
-/// How long after its end a fault is still mentioned as a possible cause (ns).
-const FAULT_AFTERMATH: u64 = 5_000_000_000;
+/// How long after its end a fault is still mentioned as a possible cause.
+const FAULT_AFTERMATH: Nanos = 5_000_000_000;
 /// The longest time axis, in response times. Background work that ends later is cut off.
 const MAX_AXIS_LENGTH: u64 = 4;
 

@@ -2,7 +2,7 @@
 //!
 //! The *fork* is the second run of a comparison, which has the changed settings.
 
-use netsplit_lab::Experiment;
+use netsplit_lab::{Nanos, Experiment};
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::causality::event_at;
 use netsplit_lab::run::design::member_names;
@@ -30,8 +30,8 @@ const NOTICE_MS: f64 = 8000.0;
 const FINDINGS_INTERVAL_MS: f64 = 1000.0;
 /// The number of events by which a part of the second run catches up in one frame.
 const PART_EVENTS_PER_FRAME: u64 = 4000;
-/// The limits of the time that the space-time diagram shows before and after a followed call (ns).
-const MIN_FOLLOW_MARGIN: u64 = 10_000_000;
+/// The limits of the time that the space-time diagram shows before and after a followed call.
+const MIN_FOLLOW_MARGIN: Nanos = 10_000_000;
 const MAX_FOLLOW_MARGIN: u64 = 200_000_000;
 
 /// A user action on a trace. `run` is 0 for the open run, and 1 for the second run of a comparison.

@@ -6,6 +6,7 @@ mod capacity;
 mod failures;
 mod sizing;
 
+use netsplit_lab::present::export::document::TextSpan;
 use netsplit_lab::batch::review::{Format, Sentence, Tone};
 use netsplit_lab::i18n::text::{raw_message, translate};
 use yew::Callback;
@@ -153,7 +154,7 @@ fn row_heading() -> El {
 
 fn sentence(sentence: &Sentence) -> El {
     let span =
-        |(text, is_bold): (&str, bool)| if is_bold { el("b") } else { fragment() }.child(text.to_owned());
+        |span: TextSpan<'_>| if span.is_emphasized { el("b") } else { fragment() }.child(span.text.to_owned());
     fragment().children(sentence.spans().map(span))
 }
 

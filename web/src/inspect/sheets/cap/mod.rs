@@ -9,6 +9,7 @@
 mod quadrants;
 mod table;
 
+use netsplit_lab::batch::cap::RequestTotals;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::{GivenUp, Measurement, PartitionCost};
 use yew::prelude::*;
@@ -133,7 +134,7 @@ fn conclusion(runs: &[Measurement], partition: usize) -> Option<El> {
 fn summarize(runs: &[Measurement], partition: usize) -> String {
     let sentences = runs.iter().filter_map(|run| {
         let cost = run.partitions.get(partition)?;
-        let (requests, answered) = cost.request_counts();
+        let RequestTotals { sent: requests, succeeded: answered } = cost.request_counts();
         // `lost` counts unanswered requests, `odd` counts violations, and `silent` lists the servers that
         // failed a probe.
         let args = [

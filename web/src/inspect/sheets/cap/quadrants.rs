@@ -3,6 +3,7 @@
 //! Runs that stayed available are on the right, and runs that stayed consistent are at the top. In the other
 //! quadrants, the more a run lost, the farther its marker is from the top right corner.
 
+use netsplit_lab::batch::cap::RequestTotals;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::{Measurement, PartitionCost};
 
@@ -77,7 +78,7 @@ fn marker(run_index: usize, cost: &PartitionCost) -> El {
 
 /// The share of requests that were answered in time.
 fn answered_share(cost: &PartitionCost) -> f64 {
-    let (requests, answered) = cost.request_counts();
+    let RequestTotals { sent: requests, succeeded: answered } = cost.request_counts();
     if requests == 0 { 1.0 } else { answered as f64 / requests as f64 }
 }
 

@@ -3,7 +3,7 @@
 //! Its rows form up to three groups: the selected partition, the period with faults as a whole, and the run
 //! without faults.
 
-use netsplit_lab::batch::cap::Impact;
+use netsplit_lab::batch::cap::{ViolationRate, Impact};
 use netsplit_lab::check::client_impact::format_wait;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::{GivenUp, Measurement, PartitionCost};
@@ -124,7 +124,7 @@ fn fault_free_rows(runs: &[Measurement]) -> El {
         None => note_cell("cap-no-time"),
     };
     let violations = |run: &Measurement| {
-        let (violations, operations) = run.without_faults.violations;
+        let ViolationRate { violations, operations } = run.without_faults.violations;
         violations_cell(violations, operations)
     };
     fragment()

@@ -2,7 +2,7 @@
 //!
 //! A fold is a narrow column that stands for a period that the time axis skips.
 
-use netsplit_lab::FaultBlock;
+use netsplit_lab::{VisibleSpan, Nanos, FaultBlock};
 use netsplit_lab::i18n::numbers::format_duration;
 use netsplit_lab::i18n::text::{translate, translate_count};
 
@@ -17,8 +17,8 @@ const CHAR_WIDTH: f64 = 5.8;
 /// The width that the ruler allows for each tick (px).
 const TICK_SPACING: f64 = 64.0;
 
-/// Draws the background. `now` is the time of the playhead (ns).
-pub fn background(layout: &ChartLayout, faults: &[FaultBlock], now: u64) -> El {
+/// Draws the background. `now` is the time of the playhead.
+pub fn background(layout: &ChartLayout, faults: &[FaultBlock], now: Nanos) -> El {
     fragment()
         .child(fault_shading(layout, faults))
         .child(ruler(layout, now))
@@ -102,8 +102,8 @@ fn folds(layout: &ChartLayout) -> El {
     let width = layout.axis.fold_width;
     let mut layer = fragment();
     for neighbors in layout.context.spans.windows(2) {
-        let (_, fold_start, hidden_operations) = neighbors[0];
-        let (fold_end, ..) = neighbors[1];
+        let VisibleSpan { to: fold_start, hidden_after: hidden_operations, .. } = neighbors[0];
+        let VisibleSpan { from: fold_end, .. } = neighbors[1];
         let x = layout.axis.x(fold_start);
         let center_x = x + width / 2.0;
         let hatching = (0..((bottom - LANES_TOP) / 12.0) as usize).map(|line| {

@@ -7,7 +7,8 @@
 //! The *witness* is the set of operations that proves the violation (`Finding::operations`). Their bars are
 //! numbered. In `lab`'s types, the `odd` flag marks the violating operation.
 
-use netsplit_lab::Finding;
+use netsplit_lab::run::checker::ConflictingOrders;
+use netsplit_lab::{LinearizationPoint, ExplainedCounts, ValueChange, VisibleSpan, Finding};
 use netsplit_lab::i18n::text::{raw_message, translate};
 use yew::prelude::*;
 
@@ -141,9 +142,9 @@ fn number_badge(bar: &PlacedBar) -> El {
 
 /// Draws the order as a line through the linearization points, which sit on the bottom edges of the bars.
 fn order_line(layout: &ChartLayout) -> El {
-    let position = |&(bar_index, time): &(usize, u64)| {
-        let bar = &layout.bars[bar_index];
-        (layout.axis.x(time).clamp(bar.x, bar.right()), bar.y + bar.height() / 2.0)
+    let position = |point: &LinearizationPoint| {
+        let bar = &layout.bars[point.bar];
+(layout.axis.x(point.time).clamp(bar.x, bar.right()), bar.y + bar.height() / 2.0)
     };
     let points: Vec<(f64, f64)> = layout.context.order.iter().map(position).collect();
     let mut line = String::new();
@@ -213,7 +214,7 @@ fn contradiction_arrows(layout: &ChartLayout, finding: &Finding) -> El {
         let x = f64::midpoint(left, right).clamp(min_x, max_x);
         svg_text(class, px(x), px(arrow_y - 6.0)).attr("text-anchor", "middle").child(text.to_owned())
     };
-    let (time_order, value_order) = &finding.order;
+    let ConflictingOrders { real_time: time_order, by_value: value_order } = &finding.order;
     fragment()
         .child(left_guide)
         .child(right_guide)
@@ -235,14 +236,14 @@ fn value_strip(layout: &ChartLayout) -> El {
     let top = layout.lanes_bottom() + 16.0;
     let violating_bar = layout.violating_bar();
     // No value is consistent with the history once the violating operation starts.
-    let axis_end = context.spans.last().map_or(0, |&(_, to, _)| to);
+    let axis_end = context.spans.last().map_or(0, |&VisibleSpan { to, .. }| to);
     let values_end = violating_bar.map_or(axis_end, |bar| bar.operation.from);
 
     let mut layer = fragment();
     let value_changes = &context.value_changes;
-    for (index, (from, value)) in value_changes.iter().enumerate() {
+    for (index, ValueChange { time: from, value }) in value_changes.iter().enumerate() {
         let to =
-            value_changes.get(index + 1).map_or(values_end, |&(next_change, _)| next_change.min(values_end));
+            value_changes.get(index + 1).map_or(values_end, |&ValueChange { time: next_change, .. }| next_change.min(values_end));
         if *from >= to {
             continue;
         }
@@ -254,7 +255,7 @@ fn value_strip(layout: &ChartLayout) -> El {
         }
     }
 
-    let (explained, total) = context.explained_counts;
+    let ExplainedCounts { explained, total } = context.explained_counts;
     let args = [("key", context.key.clone()), ("fit", explained.to_string()), ("count", total.to_string())];
     let caption = if explained == 0 {
         raw_message("lanes-no-order").to_owned()
@@ -276,8 +277,8 @@ fn value_gap(layout: &ChartLayout, violating_bar: &PlacedBar, top: f64) -> El {
     let left = violating_bar.x;
     let width = layout.right - left;
     let value_changes = &layout.context.value_changes;
-    let last_change = value_changes.iter().rev().find(|(time, _)| *time <= operation.from);
-    let stored_value = last_change.map_or("", |(_, value)| value);
+    let last_change = value_changes.iter().rev().find(|ValueChange { time, .. }| *time <= operation.from);
+    let stored_value = last_change.map_or("", |ValueChange { value, .. }| value);
     let args = [
         ("held", stored_value.to_owned()),
         ("number", operation.number.to_string()),

@@ -3,6 +3,8 @@
 //! The axis consists of segments that share one scale. Each gap between two segments is drawn as a *fold* of
 //! fixed width, however long it lasts.
 
+use netsplit_lab::{VisibleSpan, Nanos};
+
 /// Maps simulated times to x coordinates.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FoldedAxis {
@@ -12,11 +14,11 @@ pub struct FoldedAxis {
     pub fold_width: f64,
 }
 
-/// A visible part of the axis: a time range (ns) and its edges (px).
+/// A visible part of the axis: a time range and its edges (px).
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Segment {
-    pub from: u64,
-    pub to: u64,
+    pub from: Nanos,
+    pub to: Nanos,
     pub left: f64,
     pub right: f64,
 }
@@ -30,13 +32,13 @@ impl Segment {
 impl FoldedAxis {
     /// Fits `spans` between the x coordinates `left` and `right`. Each span is a start time, an end time and
     /// a count that the axis ignores, as in [`netsplit_lab::WitnessContext::spans`].
-    pub fn new(spans: &[(u64, u64, usize)], left: f64, right: f64, fold_width: f64) -> Self {
-        let visible_ns: u64 = spans.iter().map(|(from, to, _)| to - from).sum();
+    pub fn new(spans: &[VisibleSpan], left: f64, right: f64, fold_width: f64) -> Self {
+        let visible_ns: u64 = spans.iter().map(|VisibleSpan { from, to, .. }| to - from).sum();
         let available_width = right - left - fold_width * spans.len().saturating_sub(1) as f64;
         let px_per_ns = available_width.max(1.0) / visible_ns.max(1) as f64;
         let mut x = left;
         let mut segments = Vec::new();
-        for &(from, to, _) in spans {
+        for &VisibleSpan { from, to, .. } in spans {
             let width = (to - from) as f64 * px_per_ns;
             segments.push(Segment { from, to, left: x, right: x + width });
             x += width + fold_width;
@@ -84,7 +86,7 @@ mod tests {
 
     #[test]
     fn segments_share_a_scale_and_gaps_become_folds() {
-        let axis = FoldedAxis::new(&[(100, 200, 3), (1000, 1300, 0)], 50.0, 500.0, 50.0);
+        let axis = FoldedAxis::new(&[VisibleSpan { from: 100, to: 200, hidden_after: 3 }, VisibleSpan { from: 1000, to: 1300, hidden_after: 0 }], 50.0, 500.0, 50.0);
         let x = |time: u64| axis.x(time).round() as i64;
         assert_eq!([100, 200, 1000, 1300].map(x), [50, 150, 200, 500]);
         assert_eq!([0, 500, 9999].map(x), [50, 175, 500]);

@@ -1,6 +1,6 @@
 //! Checks a manifest for the sheet, and summarizes the run's own manifest in a notice.
 
-use netsplit_lab::catalog::manifest::{Manifest, Note};
+use netsplit_lab::catalog::manifest::{CapacityWarning, Manifest, Note};
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::System;
 
@@ -32,7 +32,7 @@ pub(super) fn check(text: &str, system: &System) -> Result<Report, Vec<Note>> {
     let shortages = if is_cluster { manifest.capacity_warnings(&system) } else { Vec::new() };
     let unserved = if is_cluster && is_running { manifest.entry_warning(&system) } else { None };
     Ok(Report {
-        cluster_warnings: unserved.into_iter().chain(shortages.into_iter().map(|(_, text)| text)).collect(),
+        cluster_warnings: unserved.into_iter().chain(shortages.into_iter().map(|CapacityWarning { sentence: text, .. }| text)).collect(),
         // Without a workload of its own, a manifest refers to those that are running.
         warnings: if is_initial { manifest.warnings() } else { manifest.own_warnings() },
         entry: manifest.entry_explanation().filter(|_| system.service.is_none()),

@@ -125,7 +125,7 @@ pub fn available_boards(experiment: &Experiment, frame: &Frame) -> Vec<(&'static
     let probe = |(kind, id): &(BoardKind, &'static str)| {
         let snapshot = stage_snapshot(experiment, frame, Some(id), &[]);
         let board = snapshot.scene.board.as_ref().filter(|board| board.kind() == *kind)?;
-        Some((*id, snapshot.text(board.heading().0)))
+        Some((*id, snapshot.text(board.heading().title)))
     };
     BoardKind::ALL.iter().filter_map(probe).collect()
 }

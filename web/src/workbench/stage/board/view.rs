@@ -104,7 +104,7 @@ fn board_chooser(snapshot: &Snapshot, board: &BoardState, dispatch: &Callback<In
     let option = |(id, title): &(&'static str, String)| {
         // The title of the visible board may have changed, for example because it names the key that it follows.
         let visible = snapshot.scene.board.as_ref().filter(|_| board_id(snapshot) == Some(id));
-        let title = visible.map_or_else(|| title.clone(), |board| snapshot.text(board.heading().0));
+        let title = visible.map_or_else(|| title.clone(), |board| snapshot.text(board.heading().title));
         el("option").attr("value", *id).selected(visible.is_some()).child(title)
     };
     let list = el("select")

@@ -2,7 +2,7 @@
 
 use netsplit_lab::Frame;
 use netsplit_lab::scene::Board;
-use netsplit_lab::stage::{Options, Picture, Point, Rect, Snapshot, Spotlight};
+use netsplit_lab::stage::{Areas, MovedNode, PartitionLine, Options, Picture, Point, Rect, Snapshot, Spotlight};
 use netsplit_on_demand::{on_demand, part};
 
 use super::legibility::Foreground;
@@ -31,7 +31,7 @@ pub struct Framing {
     /// Whether the map and the board keep their areas while their contents change.
     pub keeps_split: bool,
     /// The areas of the map and the board in the first run's picture, if this is the second run.
-    pub shared_areas: Option<(Rect, Option<Rect>)>,
+    pub shared_areas: Option<Areas>,
 }
 
 impl Renderer {
@@ -99,7 +99,7 @@ impl Renderer {
             let to_screen = |at: Point| self.camera.to_screen((at.x, at.y));
             let lines = self.picture.partition_lines.iter();
             self.partition_lines =
-                lines.map(|(fault, [a, b])| (*fault, (to_screen(*a), to_screen(*b)))).collect();
+                lines.map(|PartitionLine { fault, ends: [a, b] }| (*fault, (to_screen(*a), to_screen(*b)))).collect();
             self.cuts = self.picture.cuts.iter().map(|[a, b]| (to_screen(*a), to_screen(*b))).collect();
             self.drawn_links.clone_from(&self.picture.lines);
         }
@@ -120,9 +120,9 @@ impl Renderer {
         options.map_share = framing.map_share;
         options.hides_map = framing.hides_map && self.snapshot.scene.board.is_some();
         options.blank_map = self.draws_crowd(frame) && !options.hides_map;
-        options.moved_nodes = self.moved_nodes.iter().map(|(id, at)| (*id, point(*at))).collect();
+        options.moved_nodes = self.moved_nodes.iter().map(|(id, at)| MovedNode { node: *id, center: point(*at) }).collect();
         options.drawn_partitions =
-            overlay.drawn_lines.iter().map(|(fault, (a, b))| (*fault, [point(*a), point(*b)])).collect();
+            overlay.drawn_lines.iter().map(|(fault, (a, b))| PartitionLine { fault: *fault, ends: [point(*a), point(*b)] }).collect();
         options
     }
 
@@ -138,7 +138,7 @@ impl Renderer {
         if !self.picture_stale && options == self.options {
             return false;
         }
-        let areas = self.picture.board_area.map(|board| (self.picture.map_area, board));
+        let areas = self.picture.board_area.map(|_| self.picture.areas());
         options.previous_areas = areas.filter(|_| keeps_split);
         let picture = Picture::new(&self.snapshot, &options);
         let has_changed = picture != self.picture;

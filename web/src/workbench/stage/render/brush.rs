@@ -85,7 +85,7 @@ impl<'a> Brush<'a> {
                 let family = shape.font_family.unwrap_or(self.font_family);
                 return self.write(*bounds, *font, family, *align, text);
             }
-            Figure::Rects(areas, radius) => trace_rects(canvas, areas, *radius),
+            Figure::Rects { rects: areas, radius } => trace_rects(canvas, areas, *radius),
             Figure::Paths(paths) => trace_paths(canvas, paths),
         }
         if shape.fill.is_some() {

@@ -8,6 +8,7 @@
 //! A [`MessageFrame`] has three times: `sent` is its first transmission, `left` is its latest one, and `due`
 //! is when it arrives or is lost.
 
+use netsplit_lab::stage::DirectedLink;
 use netsplit_lab::catalog::ids::{Role, Shape};
 use netsplit_lab::present::frame::NodeStatus;
 use netsplit_lab::small::Map;
@@ -96,7 +97,7 @@ impl Renderer {
             return (0..frame.messages.len()).map(|index| (index, true)).collect();
         }
         let candidate = |message: &MessageFrame| Candidate {
-            ends: (message.from, message.to),
+            ends: DirectedLink { from: message.from, to: message.to },
             sent: message.sent,
             is_stopped: message.lost || message.is_blocked,
         };

@@ -25,7 +25,7 @@ use std::cell::RefCell;
 
 use netsplit_lab::small::Map;
 use netsplit_lab::stage::traffic::Selection;
-use netsplit_lab::stage::{Options, Picture, Rect, Snapshot};
+use netsplit_lab::stage::{DirectedLink, Options, Picture, Rect, Snapshot};
 use netsplit_lab::{Frame, LegendEntry, MessageFrame};
 use netsplit_on_demand::{on_demand, part};
 use netsplit_raster::{Disc, MovingDot, OcclusionMask, Raster};
@@ -117,7 +117,7 @@ pub struct Renderer {
     /// The messages that a small cluster shows.
     selection: Selection,
     /// The drawn links, as pairs of node ids.
-    drawn_links: Vec<(u32, u32)>,
+    drawn_links: Vec<DirectedLink>,
     /// The paths of messages by sender and receiver, cached until the layout changes.
     lanes: Map<(u32, u32), Option<Path>>,
     foreground: Foreground,

@@ -1,5 +1,6 @@
 //! The paths of links and messages on the screen. Points are `(x, y)` in CSS pixels.
 
+use netsplit_lab::stage::DirectedLink;
 use netsplit_raster::Route;
 
 use super::{Line, Renderer};
@@ -104,7 +105,7 @@ impl Renderer {
     /// Returns the ends of the drawn link at a point.
     pub fn link_at(&self, x: f64, y: f64) -> Option<(u32, u32)> {
         let lines =
-            self.drawn_links.iter().filter_map(|&(a, b)| Some(((a, b), self.link_path(a, b)?.points())));
+            self.drawn_links.iter().filter_map(|&DirectedLink { from: a, to: b }| Some(((a, b), self.link_path(a, b)?.points())));
         hit::link_at(lines, x, y)
     }
 }

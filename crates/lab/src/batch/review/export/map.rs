@@ -2,7 +2,7 @@
 
 use netsplit_sim::small;
 use netsplit_stage::drawing::Drawing;
-use netsplit_stage::{Align, Color, Font, Point, Rect, bold, point, rect, regular};
+use netsplit_stage::{Size, Align, Color, Font, Point, Rect, bold, point, rect, regular};
 
 use crate::batch::review::subject::Subject;
 use crate::batch::review::text::message;
@@ -57,7 +57,7 @@ impl Map {
 
     pub(crate) fn svg(&self) -> String {
         let (columns, routes) = self.routes();
-        let (places, size) = self.place(&columns, &routes);
+        let (places, (width, height)) = self.place(&columns, &routes);
         let mut drawing = Drawing::default();
         for route in &routes {
             draw_arrow(&mut drawing, &route.iter().map(|slot| places[*slot]).collect::<Vec<_>>());
@@ -70,8 +70,7 @@ impl Map {
         let describe =
             |(from, to): &(usize, usize)| format!("{} → {}", self.cards[*from][0], self.cards[*to][0]);
         let description = self.connections.iter().map(describe).collect::<Vec<_>>().join("; ");
-        poster::document(
-            size,
+        poster::document(Size { width, height },
             &message("review-design"),
             &description,
             &[(point(0.0, 0.0), drawing.shapes().to_vec())],

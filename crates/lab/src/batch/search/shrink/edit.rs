@@ -7,15 +7,15 @@
 use std::ops::Range;
 
 use netsplit_scenario::{Duration, Fault, Operation, Scenario, Target};
-use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::time::{Nanos, MILLISECOND};
 
 use crate::batch::search::fairness;
 use crate::run::removed_nodes::narrow_target;
 use crate::run::timeline::faults::names_mut;
 use crate::run::twins::is_missing_twin;
 
-/// The precision to which the run and the gaps in it are shortened (ns).
-pub(super) const TIME_STEP: u64 = 100 * MILLISECOND;
+/// The precision to which the run and the gaps in it are shortened.
+pub(super) const TIME_STEP: Nanos = 100 * MILLISECOND;
 
 /// One of the scenario's lists of scheduled entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

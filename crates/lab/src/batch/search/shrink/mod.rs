@@ -9,12 +9,14 @@ mod edit;
 mod passes;
 mod script;
 
+use netsplit_sim::time::Nanos;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::design::Objective;
 use serde::{Deserialize, Serialize};
 
 use super::goals::check_known;
 use super::{SearchError, fairness, plain_scenario, replay};
+use crate::run::marks::EventMark;
 use crate::catalog::declarations::capabilities_of;
 use crate::check::grade::Grade;
 use crate::check::promises::violations;
@@ -64,17 +66,17 @@ enum Task {
 
 /// The time and the operations of the violation in the best scenario so far.
 struct Witness {
-    /// The time of the first violation (ns).
-    time: u64,
-    /// The start times of the operations that demonstrate it (ns).
-    operation_times: Vec<u64>,
+    /// The time of the first violation.
+    time: Nanos,
+    /// The start times of the operations that demonstrate it.
+    operation_times: Vec<Nanos>,
 }
 
 impl Witness {
     fn new(experiment: &Experiment, result: &CheckResult) -> Self {
         let records = experiment.instance().history().records();
         Self {
-            time: result.first.map_or(experiment.now(), |(_, time)| time),
+            time: result.first.map_or(experiment.now(), |EventMark { time, .. }| time),
             operation_times: result.operations.iter().map(|invoke| records[*invoke].time).collect(),
         }
     }

@@ -6,17 +6,17 @@ use netsplit_scenario::catalogue::CLIENT_PREFIX;
 use netsplit_scenario::names::split_node;
 use netsplit_scenario::{Duration, Fault, Operation, Scenario, Target};
 use netsplit_sim::small;
-use netsplit_sim::time::{MILLISECOND, SECOND};
+use netsplit_sim::time::{Nanos, MILLISECOND, SECOND};
 
 use super::edit::{Edit, List, TIME_STEP};
 use super::{Task, Witness, script};
 use crate::catalog::declarations::capabilities_of;
 use crate::run::timeline::faults::names_mut;
 
-/// The time that a run continues after its violation, so that there is something to see (ns).
-const TAIL: u64 = 200 * MILLISECOND;
-/// The number of different timings with which a removal is tried, and the difference between two (ns).
-const RETRIES: u64 = 24;
+/// The time that a run continues after its violation, so that there is something to see.
+const TAIL: Nanos = 200 * MILLISECOND;
+/// The number of different timings with which a removal is tried, and the difference between two.
+const RETRIES: Nanos = 24;
 const RETRY_SHIFT: u64 = 10 * MILLISECOND;
 /// The length beyond which a script counts as long.
 const MAX_SCRIPT_LEN: usize = 120;
@@ -91,9 +91,9 @@ pub(super) enum Pass {
     /// Stops the clients at later and later times, until the violation recurs.
     StopClientsEarly,
     EndAtViolation,
-    /// Shortens the run by at most this much (ns), then by half as much, and so on. This finds the end for a
+    /// Shortens the run by at most this much, then by half as much, and so on. This finds the end for a
     /// violation that shows only some time after the operation that it concerns, such as a lost write.
-    Shorten(u64),
+    Shorten(Nanos),
     /// Gives each fault fewer targets, rounder times and a shorter duration.
     SimplifyFaults,
     /// Shortens the time before each entry, starting with the last.

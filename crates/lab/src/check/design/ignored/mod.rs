@@ -173,7 +173,7 @@ impl<'a> Settings<'a> {
             |id: &str| ("design-ignored-value", vec![("other", self.name(id)), ("value", self.text(id))]);
         match *condition {
             Condition::Off(id) => self.is_off(id).then(|| because_of(id)),
-            Condition::Is(id, values) => {
+            Condition::Is { setting: id, values } => {
                 values.split(' ').any(|value| value == self.text(id)).then(|| because_of(id))
             }
             Condition::AllOff(ids) => ids.split(' ').all(|id| self.is_off(id)).then(|| {

@@ -39,14 +39,14 @@ impl Test for Fact {
             Self::Always => true,
             Self::Not(fact) => !fact.holds(settings),
             Self::IsOn(id) => !settings.is_off(id),
-            Self::NoneIs(ids, value) => ids.split(' ').all(|id| settings.value(id) != value),
+            Self::NoneIs { settings: ids, value } => ids.split(' ').all(|id| settings.value(id) != value),
             Self::Runs(algorithms) => algorithms.split(' ').any(|id| id == place.part.system),
             Self::OneNode => place.nodes() == 1,
             Self::NoReads => !place.is_used_by(&[Read, LookAside, CheckMarker, Outbox]),
             Self::NoWrites => !place.is_used_by(&[Write, Outbox, LookAside, Invalidate, Mark]),
             Self::NoPublisher => !place.is_used_by(&[Publish, Outbox]),
             Self::NoConsumer => !place.is_used_by(&[Consume]),
-            Self::NoWriterWith(id, value) => {
+            Self::NoWriterWith { setting: id, value } => {
                 let writes_here = |job: &Place<'_>| job.part.writes_to.as_ref() == Some(&place.part.name);
                 place.all().filter(writes_here).all(|job| job.value(id) != value)
             }
@@ -85,9 +85,9 @@ const USERS: &[Rule] = &[
             !names.is_empty() && names.iter().all(|name| is_write_endpoint(name).is_some())
         }),
     ),
-    ("skew", Is("keys", "1")),
-    ("peak_factor peak_at peak_for", Is("traffic", "steady")),
-    ("peak_gap", Is("traffic", "steady flash_sale")),
+    ("skew", Is { setting: "keys", values: "1" }),
+    ("peak_factor peak_at peak_for", Is { setting: "traffic", values: "steady" }),
+    ("peak_gap", Is { setting: "traffic", values: "steady flash_sale" }),
     (
         "traffic peak_factor peak_for peak_gap",
         Because("design-ignored-late-peak", |it| {
@@ -196,7 +196,7 @@ const CDN: &[Rule] = &[
 
 const API: &[Rule] = &[
     ("burst", Off("rate_limit")),
-    ("ship_within", Is("effect", "ship notify none")),
+    ("ship_within", Is { setting: "effect", values: "ship notify none" }),
     (
         "ship_within",
         Because("design-ignored-no-shipping", |it| it.place.all().all(|part| part.value("effect") != "ship")),
@@ -214,7 +214,7 @@ pub(super) const STEP: &[Rule] = &[
             it.step.is_some_and(|step| step.kind == Consume && step.queue.is_none())
         }),
     ),
-    ("retry_delay", Is("max_attempts", "1")),
+    ("retry_delay", Is { setting: "max_attempts", values: "1" }),
     // A fallback gets one attempt, after the backoff, even without retries.
     (
         "backoff jitter",
@@ -228,7 +228,7 @@ pub(super) const STEP: &[Rule] = &[
     ),
     (
         "on_failure",
-        Both(&Is("background", "true"), &Because("", |it| it.step.is_some_and(|step| step.repeats().1 == 1))),
+        Both(&Is { setting: "background", values: "true" }, &Because("", |it| it.step.is_some_and(|step| step.repeats().1 == 1))),
     ),
     ("transaction", Because("design-ignored-unlimited-connections", |it| !uses_limited_connection(it))),
     ("jitter", Off("backoff")),
@@ -239,12 +239,12 @@ pub(super) const STEP: &[Rule] = &[
         "compensate",
         Because("design-ignored-nothing-to-undo", |it| it.step.is_some_and(|step| step.kind.only_reads())),
     ),
-    ("compensate", Both(&Is("two_phase", "true"), &Because("", |it| !is_asked_to_undo(it.place)))),
+    ("compensate", Both(&Is { setting: "two_phase", values: "true" }, &Because("", |it| !is_asked_to_undo(it.place)))),
     (
         "on_failure",
         Because("design-ignored-lookup-failure", |it| it.step.is_some_and(|step| step.kind.is_lookup())),
     ),
-    ("on_failure", Is("two_phase", "true")),
+    ("on_failure", Is { setting: "two_phase", values: "true" }),
 ];
 
 fn limits_connections(store: Place<'_>) -> bool {

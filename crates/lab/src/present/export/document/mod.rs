@@ -8,7 +8,7 @@ use netsplit_stage::svg::escape;
 use serde::{Deserialize, Serialize};
 
 use crate::i18n::text::language;
-pub use sentence::Sentence;
+pub use sentence::{TextSpan, Sentence};
 
 /// The width at which plain text wraps.
 const COLUMNS: usize = 120;
@@ -63,9 +63,9 @@ pub(crate) enum Block<'a, R> {
 
 /// Escapes a text, and puts `marks` around its emphasized spans.
 fn render<R>(inline: &Inline<'_, R>, escape: fn(&str) -> String, marks: [&str; 2]) -> String {
-    let span = |(text, is_bold): (&str, bool)| {
+    let span = |TextSpan { text, is_emphasized }: TextSpan<'_>| {
         let text = escape(&text.replace(char::is_control, " "));
-        if is_bold { marks.join(&text) } else { text }
+        if is_emphasized { marks.join(&text) } else { text }
     };
     inline.text.spans().map(span).collect()
 }

@@ -52,10 +52,17 @@ impl Sentence {
         if is_bold { Self(vec![String::new(), text.to_owned()]) } else { Self::plain(text) }
     }
 
-    /// Iterates over the spans, as `(text, whether it is emphasized)`.
-    pub fn spans(&self) -> impl Iterator<Item = (&str, bool)> {
-        self.0.iter().enumerate().map(|(index, span)| (span.as_str(), index % 2 == 1))
+    /// Iterates over the spans.
+    pub fn spans(&self) -> impl Iterator<Item = TextSpan<'_>> {
+        self.0.iter().enumerate().map(|(index, span)| TextSpan { text: span.as_str(), is_emphasized: index % 2 == 1 })
     }
+}
+
+/// A piece of a sentence in one style.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TextSpan<'a> {
+    pub text: &'a str,
+    pub is_emphasized: bool,
 }
 
 impl fmt::Display for Sentence {

@@ -5,7 +5,7 @@ use netsplit_stage::{Align, Color, Point, Rect, point, rect};
 
 use super::{Plot, SMALL_FONT};
 use crate::catalog::ids::IntervalStyle;
-use crate::present::spacetime::interval_layout::{
+use crate::present::spacetime::interval_layout::{Extent, 
     BASELINE_OFFSET, IntervalBar, IntervalLayout, UncertaintyBar, Viewport, lay_out,
 };
 
@@ -29,7 +29,7 @@ pub(super) fn draw_bars(plot: &Plot<'_>, drawing: &mut Drawing, hues_are_shards:
     let IntervalLayout { bars, uncertainty_bars, .. } = layout(plot);
     for bar in &bars {
         let (color, area) =
-            (Color::of_hue(bar.hue, hues_are_shards), rect(bar.x.0, bar.top, bar.x.1 - bar.x.0, bar.height));
+            (Color::of_hue(bar.hue, hues_are_shards), rect(bar.x.left, bar.top, bar.x.right - bar.x.left, bar.height));
         match bar.style() {
             IntervalStyle::Lease => draw_lease(drawing, color, bar, area),
             IntervalStyle::Lock => drawing.rects(vec![area], color.into()),
@@ -86,7 +86,7 @@ fn draw_wait(drawing: &mut Drawing, bar: &IntervalBar, area: Rect) {
 /// Draws a clock reading as an error bar from the earliest to the latest possible time, with a hollow dot at
 /// the true time. A dotted line marks the timestamp that the node is waiting for, if it is in that range.
 fn draw_uncertainty(drawing: &mut Drawing, bar: &UncertaintyBar) {
-    let UncertaintyBar { x: (left, right), y, true_time_x, timestamp_x, line_y: lane_y } = *bar;
+    let UncertaintyBar { x: Extent { left, right }, y, true_time_x, timestamp_x, line_y: lane_y } = *bar;
     if (left - 0.5..=right + 0.5).contains(&timestamp_x) {
         drawing.line(point(timestamp_x, lane_y), point(timestamp_x, y), Color::INK.stroke(1.0).dotted());
     }

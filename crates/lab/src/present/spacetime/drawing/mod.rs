@@ -6,12 +6,14 @@
 mod intervals;
 mod traffic;
 
+use netsplit_sim::time::Nanos;
 use netsplit_stage::drawing::Drawing;
 use netsplit_stage::{Align, Color, Font, Point, Rect, point, rect};
 
 pub use traffic::Emphasis;
 
 use super::{Lane, SpaceTime, lane_index};
+use crate::run::marks::Period;
 use crate::i18n::numbers::format_time;
 use crate::present::causality::CausalStep;
 use crate::run::timeline::faults::FaultBlock;
@@ -31,8 +33,8 @@ const SMALL_FONT: Font = Font { size: 11.0, bold: false };
 pub struct Plot<'a> {
     diagram: &'a SpaceTime,
     area: Rect,
-    /// The start and the length of the window (ns).
-    start: u64,
+    /// The start and the length of the window.
+    start: Nanos,
     length: u64,
 }
 
@@ -102,11 +104,11 @@ impl<'a> Plot<'a> {
         let (mut lines, mut down, mut paused) = (Vec::new(), Vec::new(), Vec::new());
         for (index, lane) in self.diagram.lanes.iter().enumerate() {
             let y = self.y(lane.node);
-            let stretch = |&(from, to): &(u64, u64)| {
-                vec![point(self.x(from).max(self.area.x), y), point(self.x(to), y)]
+            let stretch = |&Period { from, to }: &Period| {
+vec![point(self.x(from).max(self.area.x), y), point(self.x(to), y)]
             };
             if let Some(joined) = self.join_time(lane).filter(|_| index % lanes_per_line == 0) {
-                lines.push(stretch(&(joined, self.start + self.length)));
+                lines.push(stretch(&Period { from: joined, to: self.start + self.length }));
             }
             down.extend(lane.down.iter().map(stretch));
             paused.extend(lane.paused.iter().map(stretch));

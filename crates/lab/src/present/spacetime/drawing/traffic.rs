@@ -5,7 +5,7 @@ use netsplit_stage::{Align, Color, Font, Point, Rect, point};
 
 use super::{LABEL_SPACE, Plot};
 use crate::present::frame::LegendEntry;
-use crate::present::spacetime::MessageArrow;
+use crate::present::spacetime::{ArrowPath, MessageArrow};
 use crate::run::trace::NO_NODE;
 
 /// The fraction of its arrow at which a lost message ends.
@@ -32,11 +32,10 @@ impl Emphasis {
 }
 
 impl Plot<'_> {
-    /// Returns the points of a message's arrow, and whether it reaches the receiver. A lost message ends short of the
-    /// receiver's line.
-    pub fn arrow_path(&self, arrow: &MessageArrow) -> (Vec<Point>, bool) {
-        let (points, is_released) = arrow.path(|time| self.x(time), |node| self.y(node));
-        let mut points: Vec<Point> = points.into_iter().map(|(x, y)| point(x, y)).collect();
+    /// Returns a message's arrow. That of a lost message ends short of the receiver's line.
+    pub fn arrow_path(&self, arrow: &MessageArrow) -> ArrowPath {
+        let ArrowPath { points, arrives: is_released } = arrow.path(|time| self.x(time), |node| self.y(node));
+        let mut points: Vec<Point> = points.into_iter().map(|Point { x, y }| point(x, y)).collect();
         // A message that was held at a cut link keeps its own path, which shows it waiting between two lanes.
         if arrow.lost && arrow.held.is_none() {
             let is_vertical = points[1].x - points[0].x < 6.0;
@@ -46,7 +45,7 @@ impl Plot<'_> {
                 points[1].x = points[0].x + 10.0;
             }
         }
-        (points, is_released && !arrow.lost)
+        ArrowPath { points, arrives: is_released && !arrow.lost }
     }
 
     /// Returns whether a message belongs to a causal past, which is a sorted list of events. It does if its arrival
@@ -73,7 +72,7 @@ impl Plot<'_> {
         for (kind, entry) in legend.iter().enumerate() {
             let (mut paths, mut heads) = (Vec::new(), Vec::new());
             for arrow in arrows.iter().filter(|arrow| !arrow.lost && usize::from(arrow.kind) == kind) {
-                let (points, arrives) = self.arrow_path(arrow);
+                let ArrowPath { points, arrives } = self.arrow_path(arrow);
                 if arrives {
                     heads.extend(arrowhead(&points));
                 }
@@ -85,7 +84,7 @@ impl Plot<'_> {
         }
 
         let lost: Vec<Vec<Point>> =
-            arrows.iter().filter(|arrow| arrow.lost).map(|arrow| self.arrow_path(arrow).0).collect();
+            arrows.iter().filter(|arrow| arrow.lost).map(|arrow| self.arrow_path(arrow).points).collect();
         let ends: Vec<Point> = lost.iter().filter_map(|points| points.last().copied()).collect();
         drawing.lines(lost, stroke(Color::FAINT).dashed());
         drawing.crosses(&ends, 3.0, stroke(Color::BAD));
@@ -107,7 +106,7 @@ impl Plot<'_> {
         let mut taken: Vec<Rect> = Vec::new();
         for arrow in self.diagram.arrows.iter().filter(|arrow| has_arrow(arrow) && arrow.from != arrow.to) {
             let Some(LegendEntry { label, .. }) = legend.get(usize::from(arrow.kind)) else { continue };
-            let (points, _) = self.arrow_path(arrow);
+            let ArrowPath { points, .. } = self.arrow_path(arrow);
             let at = points[0].mix(points[1], 0.5);
             let area = Rect::around(at, font.width(label) + 6.0, 2.0 * LABEL_SPACE);
             if area.x > self.area.x && !taken.iter().any(|other| other.overlaps(area)) {

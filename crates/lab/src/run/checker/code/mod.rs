@@ -80,8 +80,15 @@ pub(crate) struct Occurrences {
     pub first: Violation,
     /// When the first became certain.
     pub moment: Moment,
-    /// `(event, count)` for all of them.
-    pub counts: Vec<(u64, u64)>,
+    /// The count after each of them.
+    pub counts: Vec<CountAtEvent>,
+}
+
+/// A running count.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct CountAtEvent {
+    pub event: u64,
+    pub count: u64,
 }
 
 /// How current the transaction check must be. It examines the whole history each time, so playback runs it less often.
@@ -274,7 +281,7 @@ impl CodeChecker {
 
     fn report(&mut self, violations: impl IntoIterator<Item = Violation>, moment: Moment) {
         for violation in violations {
-            let count = (moment.event, violation.count);
+            let count = CountAtEvent { event: moment.event, count: violation.count };
             match self.found.iter_mut().find(|found| found.first.kind == violation.kind) {
                 Some(found) => found.counts.push(count),
                 None => self.found.push(Occurrences { first: violation, moment, counts: vec![count] }),

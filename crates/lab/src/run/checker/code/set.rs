@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use netsplit_sim::time::Nanos;
 use netsplit_protocols::systems::maelstrom::workload::{Reply, Request};
 
 use super::Operation;
@@ -80,8 +81,8 @@ fn known_values(operations: &[Operation], event: u64) -> BTreeMap<u32, usize> {
     known
 }
 
-/// The stable latency (ns) of each value that the latest read up to an event contains.
-pub(crate) fn stable_latencies(operations: &[Operation], event: u64) -> Vec<u64> {
+/// The stable latency of each value that the latest read up to an event contains.
+pub(crate) fn stable_latencies(operations: &[Operation], event: u64) -> Vec<Nanos> {
     // Going back in time, the first read that lacks a value is the last to have missed it, and settles its latency.
     let mut unmissed = known_values(operations, event);
     let latest_first = answered(operations, event).into_iter().rev();

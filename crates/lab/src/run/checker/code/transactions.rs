@@ -46,7 +46,7 @@ pub(crate) fn consistency_params(names: &[String]) -> Result<Vec<(&'static str, 
     }
     let to_choice = |(param, level): (declare::Param, Level)| {
         let declare::Kind::Choice(options) = param.kind else { return None };
-        options.iter().find(|(_, label)| *label == level.id()).map(|(choice, _)| (param.id, *choice))
+        options.iter().find(|option| level_named(option) == Some(level)).map(|option| (param.id, *option))
     };
     Ok(CONSISTENCY_PARAMS.into_iter().zip(strongest).filter_map(to_choice).collect())
 }

@@ -50,7 +50,28 @@ pub(super) struct Replay {
 struct Reference {
     seed: Seed,
     account: Account,
-    amount: u64,
+    amount: Amount,
+}
+
+/// How much of a harm a run has.
+#[derive(Clone, Copy)]
+enum Amount {
+    Measured(u64),
+    /// The harm is a violation, and the run leaves its guarantee undecided. That does not show that the harm is gone.
+    Undecided,
+}
+
+impl Amount {
+    fn measured(self) -> Option<u64> {
+        match self {
+            Self::Measured(amount) => Some(amount),
+            Self::Undecided => None,
+        }
+    }
+
+    fn is_at_most(self, limit: u64) -> bool {
+        self.measured().is_some_and(|amount| amount <= limit)
+    }
 }
 
 /// The result of a change on the run's own seed.
@@ -78,24 +99,28 @@ impl Judge {
         let assessment = &case.assessment;
         let standard = assessment.standard.clone();
         let mut this = Self { harm, standard, until: assessment.until(), amount: 0, references: Vec::new() };
-        this.amount = this.measure(&assessment.actual, &assessment.account);
+        this.amount = this.measure(&assessment.actual, &assessment.account).measured().unwrap_or(0);
         this
     }
 
     /// How much of the harm a run has, beyond the usual.
-    fn measure(&self, experience: &Experience, account: &Account) -> u64 {
+    fn measure(&self, experience: &Experience, account: &Account) -> Amount {
+        let lost_writes = account.figures.lost_writes();
+        if self.harm.counts_lost_writes() && lost_writes > 0 {
+            return Amount::Measured(lost_writes);
+        }
+        let Some(id) = &self.harm.promise else { return Amount::Measured(self.measure_impact(account)) };
+        // An invariant has a result only if it is violated.
+        grade(&experience.run, id).map_or(Amount::Measured(0), |result| match result.grade {
+            Grade::Kept => Amount::Measured(0),
+            Grade::Undecided => Amount::Undecided,
+            _ => Amount::Measured(result.number.max(1)),
+        })
+    }
+
+    /// Measures an outage, failures or slowness.
+    fn measure_impact(&self, account: &Account) -> u64 {
         let (harm, figures, usual) = (&self.harm, &account.figures, self.standard.usual.as_ref());
-        if harm.counts_lost_writes() && figures.lost_writes() > 0 {
-            return figures.lost_writes();
-        }
-        if let Some(id) = &harm.promise {
-            // An invariant has a result only if it is violated.
-            return grade(&experience.run, id).map_or(0, |result| match result.grade {
-                Grade::Kept => 0,
-                Grade::Undecided => u64::MAX,
-                _ => result.number.max(1),
-            });
-        }
         let of_kind = account.harms.iter().find(|it| it.kind == harm.kind).map_or(0, |it| it.amount);
         let usual_work = usual.and_then(|usual| usual.work.as_ref());
         match (harm.kind, &figures.work) {
@@ -117,6 +142,14 @@ impl Judge {
 
     /// Runs a scenario. Returns `None` if it is invalid, or has more than `limit` of the harm.
     fn replay(&self, case: &mut Case, scenario: &Scenario, limit: u64) -> Option<Replay> {
+        let experience = self.simulate(case, scenario, Some(limit))?;
+        let account = self.standard.account(&experience);
+        let amount = self.measure(&experience, &account).measured().filter(|amount| *amount <= limit)?;
+        Some(Replay { experience, account, amount })
+    }
+
+    /// Runs a scenario and grades it. Gives up as soon as the harm is certain to exceed the `limit`.
+    fn simulate(&self, case: &mut Case, scenario: &Scenario, limit: Option<u64>) -> Option<Experience> {
         let mut experience =
             Experience::open(scenario, case.assessment.actual.events() * MAX_EVENT_RATIO + EXTRA_EVENTS)?;
         case.replays += 1;
@@ -125,16 +158,14 @@ impl Judge {
         let only_grows = self.harm.promise.is_none() && self.harm.operations != Operations::Work;
         for checkpoint in (1..=CHECKPOINTS).filter(|it| only_grows || *it == CHECKPOINTS) {
             is_within = experience.advance(from + (self.until - from) * checkpoint / CHECKPOINTS).is_some()
-                && (!only_grows || self.measure(&experience, &self.standard.account(&experience)) <= limit);
+                && limit.filter(|_| only_grows).is_none_or(|limit| self.measure(&experience, &self.standard.account(&experience)).is_at_most(limit));
             if !is_within {
                 break;
             }
         }
         case.events += experience.events();
         is_within.then(|| experience.grade())?;
-        let account = self.standard.account(&experience);
-        let amount = self.measure(&experience, &account);
-        (amount <= limit).then_some(Replay { experience, account, amount })
+        Some(experience)
     }
 
     /// Whether a scenario with the run's own seed has at most half of the harm.
@@ -178,7 +209,7 @@ impl Judge {
         }
         for reference in &self.references {
             // A seed that hardly has the harm can only show that the change does not bring it about.
-            let amount = if self.is_typical(reference) { reference.amount } else { self.amount };
+            let amount = self.typical_amount(reference).unwrap_or(self.amount);
             let scenario = Scenario { seed: reference.seed.clone(), ..scenario.clone() };
             let replay = self.replay(case, &scenario, Bar::Quarter.limit(amount))?;
             if self.is_worse(&replay.account, &reference.account) {
@@ -189,19 +220,20 @@ impl Judge {
         Some(bar)
     }
 
-    fn is_typical(&self, reference: &Reference) -> bool {
-        reference.amount >= self.amount.div_ceil(4) && reference.amount < u64::MAX
-    }
+    /// The amount of the harm in a reference run, if it is comparable to that in the user's.
+    fn typical_amount(&self, reference: &Reference) -> Option<u64> {
+ reference.amount.measured().filter(|amount| *amount >= self.amount.div_ceil(4))
+}
 
     fn find_references(&self, case: &mut Case) -> Vec<Reference> {
         let (scenario, mut typical, mut others) = (case.assessment.scenario.clone(), Vec::new(), Vec::new());
         for seed in other_seeds(&scenario).take(MAX_SEEDS) {
             if typical.len() < CONFIRMING_SEEDS
-                && let Some(Replay { account, amount, .. }) =
-                    self.replay(case, &Scenario { seed: seed.clone(), ..scenario.clone() }, u64::MAX)
-            {
+                && let Some(experience) = self.simulate(case, &Scenario { seed: seed.clone(), ..scenario.clone() }, None) {
+let account = self.standard.account(&experience);
+let amount = self.measure(&experience, &account);
                 let reference = Reference { seed, account, amount };
-                if self.is_typical(&reference) { &mut typical } else { &mut others }.push(reference);
+                if self.typical_amount(&reference).is_some() { &mut typical } else { &mut others }.push(reference);
             }
         }
         typical.into_iter().chain(others).take(CONFIRMING_SEEDS).collect()

@@ -6,14 +6,14 @@ use netsplit_protocols::parts::narration::Variation;
 use netsplit_scenario::catalogue::{ParamDecl, ParamKind};
 use netsplit_scenario::{Duration, ParamValue, Params, to_value};
 use netsplit_sim::small;
-use netsplit_sim::time::{MILLISECOND, SECOND};
+use netsplit_sim::time::{Nanos, MILLISECOND, SECOND};
 use serde_json::Value;
 
 use crate::present::narration::statement::round_to_digits;
 
 const FACTORS: [f64; 7] = [2.0, 0.5, 4.0, 0.25, 10.0, 0.1, 0.0];
-/// A duration that is at least this long is also divided by 100, because a default can be far too long (ns).
-const LONG: u64 = 10 * SECOND;
+/// A duration that is at least this long is also divided by 100, because a default can be far too long.
+const LONG: Nanos = 10 * SECOND;
 /// A number or a duration of 0 turns something off. These take the place of its multiples, in the order of [`FACTORS`].
 const COUNTS_FROM_ZERO: [i64; 7] = [0, 0, 5, 0, 50, 0, 0];
 const REALS_FROM_ZERO: [f64; 7] = [0.1, 0.0, 0.5, 0.0, 0.0, 0.0, 0.0];

@@ -58,14 +58,14 @@ impl Client {
         let mut view = NodeView::new(Body::Client, "role-client");
         if detail >= Detail::Card {
             // A fact is a Fluent id for its label, and a value.
-            view.items.push(Item::Fact("client-in-flight", self.pending.len().to_string()));
-            view.items.push(Item::Fact("client-answered", self.ok_count.to_string()));
-            view.items.push(Item::Fact("client-failed", self.failed_count.to_string()));
+            view.items.push(Item::fact("client-in-flight", self.pending.len().to_string()));
+            view.items.push(Item::fact("client-answered", self.ok_count.to_string()));
+            view.items.push(Item::fact("client-failed", self.failed_count.to_string()));
         }
         if detail == Detail::Full {
-            view.items.push(Item::Fact("client-unknown", self.unknown_count.to_string()));
+            view.items.push(Item::fact("client-unknown", self.unknown_count.to_string()));
             if self.session > 0 && !self.config.has_opaque_session {
-                view.items.push(Item::Fact("client-session", self.session.to_string()));
+                view.items.push(Item::fact("client-session", self.session.to_string()));
             }
         }
         view

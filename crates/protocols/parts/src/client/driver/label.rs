@@ -1,6 +1,6 @@
 //! Describes a client's latest outcome, or what it is waiting for, on the stage.
 
-use netsplit_sim::history::{Cause, Function, Operation, Outcome};
+use netsplit_sim::history::{Conditional, Cause, Function, Operation, Outcome};
 use netsplit_sim::scene::{Note, Tone};
 use netsplit_sim::text;
 use netsplit_sim::time::{MILLISECOND, Nanos};
@@ -19,9 +19,9 @@ impl Client {
         self.latest_result.map(|(operation, outcome, _)| (operation, outcome))
     }
 
-    /// Returns the oldest operation in flight, and the number of the node that it was sent to.
-    pub fn oldest_open(&self) -> Option<(Operation, u32)> {
-        self.pending.iter().next().map(|(_, pending)| (pending.operation, pending.target.0))
+    /// Returns the oldest operation in flight.
+    pub fn oldest_open(&self) -> Option<OpenOperation> {
+        self.pending.iter().next().map(|(_, pending)| OpenOperation { operation: pending.operation, server: pending.target.0 })
     }
 
     /// Returns the number of operations in flight whose first attempt has failed, or `None` if the client
@@ -31,11 +31,10 @@ impl Client {
         (self.config.workload.retries > 0).then(|| retries.count() as u64)
     }
 
-    /// Returns how far a paced client is behind its schedule, and an estimate of the operations that are
-    /// overdue. Other clients have no such backlog.
-    pub fn schedule_backlog(&self, elapsed: Nanos) -> Option<(Nanos, u64)> {
+    /// Returns how far a paced client is behind its schedule. Other clients have no schedule.
+    pub fn schedule_backlog(&self, elapsed: Nanos) -> Option<ScheduleBacklog> {
         let lag = elapsed.min(self.stop_time).saturating_sub(self.next_arrival);
-        (self.config.workload.arrivals == Arrivals::Paced).then(|| (lag, (lag as f64 / self.mean_gap) as u64))
+        (self.config.workload.arrivals == Arrivals::Paced).then(|| ScheduleBacklog { delay: lag, overdue: (lag as f64 / self.mean_gap) as u64 })
     }
 
     /// Describes what the client is doing, given the time since it started.
@@ -70,17 +69,33 @@ impl Client {
                 text!("scene-client-read-key", key = key)
             }
             (Function::Read, None) => text!("scene-client-read-nothing", key = key),
-            (Function::Cas, Some(0)) => return Note::new(text!("scene-client-mismatch"), Tone::Warning),
+            (Function::Cas, Conditional::DECLINED) => return Note::new(text!("scene-client-mismatch"), Tone::Warning),
             (Function::Write | Function::Cas, _) => text!("scene-client-wrote", key = key, value = value),
             (Function::Delete, _) => text!("scene-client-deleted", key = key),
             (Function::Acquire, _) => text!("scene-client-locked"),
             (Function::Release, _) => text!("scene-client-unlocked"),
-            (Function::Transfer, Some(0)) => return Note::new(text!("scene-client-declined"), Tone::Warning),
+            (Function::Transfer, Conditional::DECLINED) => return Note::new(text!("scene-client-declined"), Tone::Warning),
             (Function::Transact | Function::Transfer, _) => text!("scene-client-committed"),
             _ => text!("scene-client-answered"),
         };
         Note::new(text, Tone::Good)
     }
+}
+
+/// How far a paced client is behind its schedule.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ScheduleBacklog {
+    pub delay: Nanos,
+    /// An estimate of the operations that are overdue.
+    pub overdue: u64,
+}
+
+/// An operation that a client is waiting for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct OpenOperation {
+    pub operation: Operation,
+    /// The node that it was sent to.
+    pub server: u32,
 }
 
 /// The workload's generated values mean nothing to a viewer, unless they have readable names.

@@ -72,11 +72,18 @@ pub fn write_id(key: u64) -> String {
     format!("write-{}", format_key(key))
 }
 
+/// The visible range of a log's axis.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LogWindow {
+    pub from: u64,
+    pub to: u64,
+}
+
 /// Returns a range of a log's axis that includes `last` and, unless that makes it too long, `first`.
-pub fn log_window(first: u64, last: u64) -> (u64, u64) {
+pub fn log_window(first: u64, last: u64) -> LogWindow {
     let to = (last + 2).next_multiple_of(WINDOW_STEP);
     let from = first.saturating_sub(2) / WINDOW_STEP * WINDOW_STEP;
-    (from.clamp(to.saturating_sub(MAX_WINDOW), to.saturating_sub(MIN_WINDOW)), to)
+    LogWindow { from: from.clamp(to.saturating_sub(MAX_WINDOW), to.saturating_sub(MIN_WINDOW)), to }
 }
 
 /// Returns the legend of [`RaftScene::log_board`].
@@ -223,7 +230,7 @@ impl<'a> RaftScene<'a> {
     fn row(&self, replica: &'a Replica, committer: Option<&Replica>, commit: u64) -> LogRow<'a> {
         let shared = committer.map_or(0, |committer| common_prefix(replica, committer).min(commit));
         let elapsed = self.context.status(self.node(replica)).elapsed;
-        let truncation = replica.last_truncation.0.map(|cut| (cut, elapsed.saturating_sub(cut.at)));
+        let truncation = replica.last_truncation.map(|cut| (cut, elapsed.saturating_sub(cut.at)));
         let conflict = self.conflict(replica);
         LogRow {
             replica,

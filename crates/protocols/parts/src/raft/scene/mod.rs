@@ -10,7 +10,7 @@ mod reads;
 use netsplit_sim::scene::{Counter, SceneContext, Tone};
 use netsplit_sim::text;
 
-pub use logs::{log_legend, log_window, write_id};
+pub use logs::{LogWindow, log_legend, log_window, write_id};
 pub use reads::{RecentAccesses, mark_stale_reads};
 
 pub(super) use logs::Truncation;

@@ -7,7 +7,7 @@ use netsplit_sim::draw;
 use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::SECOND;
-use netsplit_sim::view::{Detail, Item, Localized};
+use netsplit_sim::view::{TableRow, Detail, Item, Localized};
 use netsplit_sim::{NodeId, Simulation};
 use netsplit_system_anti_entropy::ANTI_ENTROPY;
 use netsplit_testkit::schedules::mixed;
@@ -16,10 +16,10 @@ use netsplit_testkit::{engine, faults, seeds};
 fn stored_values(sim: &dyn Simulation, node: u32) -> BTreeMap<String, String> {
     let view = sim.observe(NodeId(node), Detail::Full);
     let rows = view.items.into_iter().find_map(|item| match item {
-        Item::Table("values", rows) => Some(rows),
+        Item::Table { label: "values", rows } => Some(rows),
         _ => None,
     });
-    rows.unwrap_or_default().into_iter().map(|(key, value, _)| (key, value)).collect()
+    rows.unwrap_or_default().into_iter().map(|TableRow { name: key, value, .. }| (key, value)).collect()
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The board for the difficulty: the time per block, above the hash rate and the difficulty periods.
 
-use netsplit_sim::scene::{Chip, Curve, Fill, Graph, Header, Marker, Span, Track, Tracks, count, decimal};
+use netsplit_sim::scene::{AxisTick, GraphLevel, CurvePoint, CurveKind, Chip, Curve, Fill, Graph, Header, Marker, Span, Track, Tracks, count, decimal};
 use netsplit_sim::small;
 use netsplit_sim::text;
 use netsplit_sim::time::Nanos;
@@ -49,14 +49,14 @@ pub(super) fn board(world: &World<'_>) -> Tracks {
     tracks
 }
 
-fn ticks(from: Nanos, to: Nanos) -> Vec<(u64, String)> {
+fn ticks(from: Nanos, to: Nanos) -> Vec<AxisTick> {
     let steps = [MINUTE, 10 * MINUTE, 60 * MINUTE, DAY / 4, DAY, 7 * DAY];
     let step = steps.into_iter().find(|step| (to - from) / step <= 8).unwrap_or(14 * DAY);
     let label = |time: Nanos| match step {
         DAY.. => text!("scene-bitcoin-day", day = time / DAY),
         _ => format!("{}:{:02}", time / MINUTE / 60, time / MINUTE % 60),
     };
-    (from.div_ceil(step)..=to / step).map(|index| (index * step, label(index * step))).collect()
+    (from.div_ceil(step)..=to / step).map(|index| AxisTick { position: index * step, label: label(index * step) }).collect()
 }
 
 fn pace(world: &World<'_>, first_height: u64) -> Graph {
@@ -65,21 +65,21 @@ fn pace(world: &World<'_>, first_height: u64) -> Graph {
     let stride = min_stride * (best.height - first_height).div_ceil(min_stride * MAX_POINTS).max(1);
     let ends =
         (first_height / stride + 2..=(best.height + 1) / stride).map(|index| best.at(index * stride - 1));
-    let mut points: Vec<(u64, f64)> = ends
+    let mut points: Vec<CurvePoint> = ends
         .map(|end| {
             let minutes = end.time.saturating_sub(end.at(end.height - stride).time) as f64 / MINUTE as f64;
-            (end.time, minutes / stride as f64)
+            CurvePoint { position: end.time, value: minutes / stride as f64 }
         })
         .collect();
     let current = minutes_per_block(best);
-    points.extend(current.map(|minutes| (best.time, minutes)));
+    points.extend(current.map(|minutes| CurvePoint { position: best.time, value: minutes }));
     let target = world.config.block_interval as f64 / MINUTE as f64;
     let level =
-        |factor: f64| (target * factor, format!("{} min", decimal(target * factor, u32::from(target < 2.0))));
-    let highest = points.iter().map(|(_, minutes)| minutes / target).fold(3.0, f64::max).ceil();
+        |factor: f64| GraphLevel { value: target * factor, label: format!("{} min", decimal(target * factor, u32::from(target < 2.0))) };
+    let highest = points.iter().map(|CurvePoint { value: minutes, .. }| minutes / target).fold(3.0, f64::max).ceil();
     let label = current.map(|minutes| format!("{} min", decimal(minutes, 1))).unwrap_or_default();
     let mut graph = Graph { levels: [0.0, 1.0, 2.0, highest].map(level).into(), ..Graph::default() };
-    graph.curves.push(Curve::new("pace", label, vec![points]).hue(1));
+    graph.curves.push(Curve::new("pace", label, vec![points]).kind(CurveKind::Measurement));
     graph
 }
 

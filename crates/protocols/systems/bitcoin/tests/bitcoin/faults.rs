@@ -2,7 +2,7 @@
 
 use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::stage::{Options, Picture};
-use netsplit_lab::teach::story::STAGE_SIZES;
+use netsplit_lab::teach::story::{StageSize, STAGE_SIZES};
 use netsplit_testkit::results::{assert_no_broken_promise, counter};
 use netsplit_testkit::{documents, seeds};
 use serde_json::json;
@@ -29,7 +29,7 @@ fn nodes_converge_after_hours_of_random_faults() {
         for hour in [2, 6, 12] {
             documents::advance(&mut experiment, hour * HOUR);
             let snapshot = stage_snapshot(&experiment, &experiment.frame(), None, &[]);
-            for (_, width, height) in STAGE_SIZES {
+            for StageSize { width, height, .. } in STAGE_SIZES {
                 assert_eq!(
                     Picture::new(&snapshot, &Options::new(width, height)).problems(),
                     [""; 0],
@@ -52,7 +52,7 @@ fn two_hundred_miners_fit_on_every_screen() {
     let params = json!({"hash_split": "pools", "propagation_delay": "5m"});
     let experiment = documents::run(&document(200, "6h", params));
     let snapshot = stage_snapshot(&experiment, &experiment.frame(), None, &[]);
-    for (size, width, height) in STAGE_SIZES {
+    for StageSize { name: size, width, height } in STAGE_SIZES {
         let picture = Picture::new(&snapshot, &Options::new(width, height));
         assert_eq!((picture.nodes.len(), picture.problems()), (202, Vec::new()), "{size}");
     }

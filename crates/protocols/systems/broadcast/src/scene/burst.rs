@@ -1,5 +1,6 @@
 //! The latest few broadcasts, and what each node has done with them.
 
+use netsplit_parts::process::diagram::LaneEvent;
 use netsplit_parts::process::{Host, diagram};
 use netsplit_sim::time::Nanos;
 
@@ -11,8 +12,8 @@ pub(crate) const MAX_BROADCASTS: usize = 4;
 pub(crate) struct Burst {
     pub start: Nanos,
     pub ids: Vec<MessageId>,
-    /// The events of those broadcasts in order, as `(lane, time, event)`.
-    pub events: Vec<(usize, Nanos, Event)>,
+    /// The events of those broadcasts in order.
+    pub events: Vec<LaneEvent<Event>>,
 }
 
 fn message_of(event: Event) -> MessageId {
@@ -26,25 +27,25 @@ impl Burst {
         let broadcasts = events
             .iter()
             .rev()
-            .filter(|(.., event)| matches!(event, Event::Broadcast(..)))
+            .filter(|LaneEvent { event, .. }| matches!(event, Event::Broadcast(..)))
             .take(MAX_BROADCASTS);
-        let start = diagram::burst_start(broadcasts.clone().map(|(_, at, _)| *at));
+        let start = diagram::burst_start(broadcasts.clone().map(|LaneEvent { time: at, .. }| *at));
         let ids: Vec<_> =
-            broadcasts.filter(|(_, at, _)| *at >= start).map(|(.., event)| message_of(*event)).collect();
-        events.retain(|(.., event)| ids.contains(&message_of(*event)));
+            broadcasts.filter(|LaneEvent { time: at, .. }| *at >= start).map(|LaneEvent { event, .. }| message_of(*event)).collect();
+        events.retain(|LaneEvent { event, .. }| ids.contains(&message_of(*event)));
         Self { start, ids, events }
     }
 
     pub(crate) fn deliveries(&self, lane: usize) -> impl Iterator<Item = (Nanos, MessageId)> {
         self.events.iter().filter_map(move |entry| match *entry {
-            (node, at, Event::Deliver(id)) if node == lane => Some((at, id)),
+            LaneEvent { lane: node, time: at, event: Event::Deliver(id) } if node == lane => Some((at, id)),
             _ => None,
         })
     }
 
     pub(crate) fn first_receipt(&self, lane: usize, id: MessageId) -> Option<Nanos> {
         self.events.iter().find_map(|entry| match *entry {
-            (node, at, Event::Hold(other, _) | Event::Deliver(other)) if (node, other) == (lane, id) => {
+            LaneEvent { lane: node, time: at, event: Event::Hold(other, _) | Event::Deliver(other) } if (node, other) == (lane, id) => {
                 Some(at)
             }
             _ => None,
@@ -62,8 +63,8 @@ impl Burst {
         let at_sender = self
             .events
             .iter()
-            .filter(|(node, _, event)| *node == id.sender.index() && !matches!(event, Event::Hold(..)));
-        let mut causes = at_sender.map(|(.., event)| message_of(*event)).take_while(|cause| *cause != id);
+            .filter(|LaneEvent { lane: node, event, .. }| *node == id.sender.index() && !matches!(event, Event::Hold(..)));
+        let mut causes = at_sender.map(|LaneEvent { event, .. }| message_of(*event)).take_while(|cause| *cause != id);
         causes.find(|cause| self.position(lane, *cause).is_none_or(|other| other > position))
     }
 

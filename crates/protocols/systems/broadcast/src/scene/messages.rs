@@ -1,7 +1,7 @@
 //! The arrows of the network messages, and the metadata that they carry.
 
 use netsplit_sim::scene::SceneContext;
-use netsplit_sim::scene::space_time::{Arrow, Delivery, Event, Line, SpaceTime};
+use netsplit_sim::scene::space_time::{LanePoint, Arrow, Delivery, Event, Line, SpaceTime};
 use netsplit_sim::text;
 
 use super::burst::Burst;
@@ -11,7 +11,7 @@ use crate::message::{Message, format_vector};
 
 /// Leaves out the relays and timestamps that change nothing at their receiver, because they would hide the other arrows.
 pub(crate) fn matters(message: &Message, arrow: &Arrow, receiver: &Member, burst: &Burst) -> bool {
-    let ((lane, at), has_arrived) = (arrow.to, arrow.delivery == Delivery::Arrived);
+    let (LanePoint { lane, position: at }, has_arrived) = (arrow.to, arrow.delivery == Delivery::Arrived);
     match message {
         Message::Broadcast(_) | Message::Submit(_) => true,
         Message::Relay(envelope) => has_arrived && burst.first_receipt(lane, envelope.id) == Some(at),
@@ -23,7 +23,7 @@ pub(crate) fn matters(message: &Message, arrow: &Arrow, receiver: &Member, burst
 }
 
 pub(crate) fn style(message: &Message, arrow: Arrow, context: &SceneContext<'_>) -> Arrow {
-    let (id, receiver) = (message.id(), context.name(arrow.to.0 as u32));
+    let (id, receiver) = (message.id(), context.name(arrow.to.lane as u32));
     let arrow = arrow.hue(id.hue()).id(format!("{id}-to-{receiver}"));
     match message {
         Message::Relay(_) => arrow.line(Line::Dashed),

@@ -7,8 +7,9 @@ mod burst;
 mod lanes;
 mod messages;
 
+use netsplit_parts::process::diagram::{LaneEvent, LegendEntry};
 use netsplit_parts::process::{Host, diagram};
-use netsplit_sim::scene::space_time::{self, Delivery, Line, Sample, SpaceTime, Symbol, Wait};
+use netsplit_sim::scene::space_time::{LanePoint, self, Delivery, Line, Sample, SpaceTime, Symbol, Wait};
 use netsplit_sim::scene::{Counter, Scene, SceneContext, Tone};
 use netsplit_sim::text;
 use netsplit_sim::time::Nanos;
@@ -28,17 +29,17 @@ pub(crate) fn build(hosts: &[Host<Member>], context: &SceneContext<'_>) -> Scene
     }
     let arrows = diagram::arrows(hosts, context, |_, message| burst.ids.contains(&message.id()));
     for (lane, host) in hosts.iter().enumerate() {
-        let lost = arrows.iter().filter(|(_, arrow)| arrow.to.0 == lane && arrow.delivery == Delivery::Lost);
+        let lost = arrows.iter().filter(|(_, arrow)| arrow.to.lane == lane && arrow.delivery == Delivery::Lost);
         let lost = lost.map(|(message, _)| message.id()).find(|id| !host.process().received.contains(*id));
         board.lanes.push(lanes::lane(host, &burst, lost, context));
     }
     let visible = arrows
         .iter()
-        .filter(|(message, arrow)| messages::matters(message, arrow, hosts[arrow.to.0].process(), &burst));
+        .filter(|(message, arrow)| messages::matters(message, arrow, hosts[arrow.to.lane].process(), &burst));
     board.arrows = visible.map(|(message, arrow)| messages::style(message, arrow.clone(), context)).collect();
     add_events(&mut board, &burst, context);
     for (message, arrow) in &arrows {
-        messages::add_stamp(&mut board, message, arrow.from.0, mode);
+        messages::add_stamp(&mut board, message, arrow.from.lane, mode);
     }
     board.legend = legend(mode, &board);
 
@@ -71,7 +72,7 @@ fn heading(mode: Mode) -> (String, String) {
 fn add_events(board: &mut SpaceTime, burst: &Burst, context: &SceneContext<'_>) {
     // Several events of one node can have the same time, but each needs its own position.
     let mut next_free: Vec<Nanos> = vec![0; board.lanes.len()];
-    for &(lane, time, event) in &burst.events {
+    for &LaneEvent { lane, time, event } in &burst.events {
         let (at, name) = (time.max(next_free[lane]), context.name(lane as u32));
         let point = |id: MessageId| space_time::Event::new(lane, at).hue(id.hue()).label(id.to_string());
         match event {
@@ -80,8 +81,8 @@ fn add_events(board: &mut SpaceTime, burst: &Burst, context: &SceneContext<'_>) 
                 let departures = board
                     .arrows
                     .iter_mut()
-                    .filter(|it| it.from == (lane, time) && it.id.starts_with(&prefix));
-                departures.for_each(|arrow| arrow.from.1 = at);
+                    .filter(|it| it.from == LanePoint { lane, position: time } && it.id.starts_with(&prefix));
+                departures.for_each(|arrow| arrow.from.position = at);
                 board.events.push(
                     point(id).symbol(Symbol::Diamond).label(broadcast_label(id, content)).id(id.to_string()),
                 );
@@ -126,18 +127,10 @@ fn legend(mode: Mode, board: &SpaceTime) -> Vec<(Sample, String)> {
     let dashed =
         if mode.relays() { "scene-broadcast-legend-relay" } else { "scene-broadcast-legend-timestamp" };
     diagram::legend(&[
-        (true, Sample::Event(Symbol::Diamond, 0, Tone::Normal), "scene-broadcast-legend-broadcast"),
-        (true, Sample::Event(Symbol::Dot, 0, Tone::Normal), "scene-broadcast-legend-delivery"),
-        (
-            !matches!(mode, Mode::BestEffort | Mode::Reliable),
-            Sample::Wait(0, Tone::Normal),
-            "scene-broadcast-legend-held",
-        ),
-        (mode != Mode::BestEffort, Sample::Arrow(Line::Dashed, 0, Tone::Normal), dashed),
-        (
-            board.arrows.iter().any(|arrow| arrow.delivery == Delivery::Lost),
-            Sample::Lost,
-            "scene-broadcast-legend-lost",
-        ),
+        LegendEntry { is_needed: true, sample: Sample::Event(Symbol::Diamond, 0, Tone::Normal), message: "scene-broadcast-legend-broadcast" },
+        LegendEntry { is_needed: true, sample: Sample::Event(Symbol::Dot, 0, Tone::Normal), message: "scene-broadcast-legend-delivery" },
+        LegendEntry { is_needed: !matches!(mode, Mode::BestEffort | Mode::Reliable), sample: Sample::Wait(0, Tone::Normal), message: "scene-broadcast-legend-held" },
+        LegendEntry { is_needed: mode != Mode::BestEffort, sample: Sample::Arrow(Line::Dashed, 0, Tone::Normal), message: dashed },
+        LegendEntry { is_needed: board.arrows.iter().any(|arrow| arrow.delivery == Delivery::Lost), sample: Sample::Lost, message: "scene-broadcast-legend-lost" },
     ])
 }

@@ -7,7 +7,7 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
 use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Observation, ObservationKind, Outcome};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::network::{DirectedLink, Network, Profile, Transport};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_sim::watch::Watch as _;
 use netsplit_sim::{NodeId, Simulation};
@@ -63,7 +63,7 @@ fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
     let observations = engine::observations(&mut sim);
     run.jobs = observations
         .iter()
-        .filter(|observation| matches!(observation.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)))
+        .filter(|observation| matches!(observation.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. }))
         .count() as u64;
     Ok(run)
 }
@@ -178,7 +178,7 @@ fn count_messages(count: u32, first: u32) -> [u64; 3] {
         for to in 0..count {
             let span = (2 + u64::from(from * 7 + to * 3) % 23) * MILLISECOND;
             setup.network.profiles.push(Profile::new(Distribution::Constant(span), Transport::Datagram));
-            setup.network.by_link.insert((from, to), setup.network.profiles.len() as u16 - 1);
+            setup.network.by_link.insert(DirectedLink { from, to }, setup.network.profiles.len() as u16 - 1);
         }
     }
     setup.overrides = (0..count)

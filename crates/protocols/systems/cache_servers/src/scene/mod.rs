@@ -53,7 +53,7 @@ pub(crate) fn build(
     scene.labels.push(label.state(database_state(database, context)).queued(queued));
 
     let hits: u64 =
-        caches.iter().map(|cache| cache.hit_rate.0.per_second(context.status(cache.me.0).elapsed)).sum();
+        caches.iter().map(|cache| cache.hit_rate.per_second(context.status(cache.me.0).elapsed)).sum();
     if context.wants(BoardKind::Queue) {
         queue::add_board(&mut scene, shared, [hits, total_reads.saturating_sub(hits)], clients, context);
     } else {
@@ -80,7 +80,7 @@ pub(crate) fn build(
 
 /// Returns the number of reads that a cache server has handled in the last second.
 fn reads(cache: &Cache, context: &SceneContext<'_>) -> u64 {
-    cache.read_rate.0.per_second(context.status(cache.me.0).elapsed)
+    cache.read_rate.per_second(context.status(cache.me.0).elapsed)
 }
 
 fn percent(part: u64, total: u64) -> String {
@@ -107,5 +107,5 @@ fn database_state(database: &Database, context: &SceneContext<'_>) -> Note {
     if status.waiting >= LONG_QUEUE {
         return Note::new(text!("scene-cache-overloaded", queries = count(status.waiting.into())), Tone::Bad);
     }
-    text!("scene-cache-queries", rate = count(database.query_rate.0.per_second(status.elapsed))).into()
+    text!("scene-cache-queries", rate = count(database.query_rate.per_second(status.elapsed))).into()
 }

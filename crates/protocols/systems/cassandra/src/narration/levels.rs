@@ -23,7 +23,7 @@ pub(super) fn waits<'a>(context: &'a NarrationContext<'a>, servers: &'a Servers<
     let coordinators = accepting.map(|(_, server)| Coordinator { context, servers, server });
     let worst = coordinators.min_by_key(|it| {
         let has_client = clients.iter().any(|(client, _)| context.are_connected(*client, it.server.me.0));
-        let recent = &it.server.recent.0;
+        let recent = &*it.server.recent;
         let is_affected = recent.held_up.is_some() || recent.refused.is_some();
         (!has_client, it.nodes_where(|other| it.reaches(other)).len(), !is_affected)
     });

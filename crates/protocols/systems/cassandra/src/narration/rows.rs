@@ -10,7 +10,7 @@ use crate::ring::ring_position;
 
 /// Reports a row on which a transaction has recently been close to failing because of another one.
 pub(super) fn contention(context: &NarrationContext<'_>, servers: &Servers<'_>) -> Option<Reason> {
-    let (time, key) = servers.iter().filter_map(|(_, server)| server.recent.0.contended).max()?;
+    let (time, key) = servers.iter().filter_map(|(_, server)| server.recent.contended).max()?;
     (context.now() <= time + CONTENTION_TIMEOUT).then(|| {
         let text = Text::new("why-cassandra-contention").with("key", format_key(key));
         Reason::degrading(text.with("timeout", Arg::Time(CONTENTION_TIMEOUT))).adjustable("lwt")
@@ -20,7 +20,7 @@ pub(super) fn contention(context: &NarrationContext<'_>, servers: &Servers<'_>) 
 /// Reports the running replicas that have a deleted value, once no replica has its tombstone.
 pub(super) fn purged_tombstone(context: &NarrationContext<'_>, servers: &Servers<'_>) -> Option<Reason> {
     servers.iter().find_map(|(_, purger)| {
-        purger.recent.0.purged.iter().find_map(|(key, tombstone)| {
+        purger.recent.purged.iter().find_map(|(key, tombstone)| {
             let replicas = Vec::from_iter(purger.ring.current.replicas(ring_position(*key)));
             let running =
                 servers.iter().filter(|(node, it)| replicas.contains(&it.me) && context.is_running(*node));

@@ -74,10 +74,10 @@ impl<'a> FocusRow<'a> {
     pub(crate) fn choose(cluster: &Cluster<'a>, clients: &[(usize, &Client)]) -> Self {
         let followed = FollowedKey::choose(cluster.context, clients, &|key| cluster.replicas(key));
         let key = followed.key;
-        let request = RequestLog::latest(&mut cluster.members().map(|(_, server)| &server.requests.0), key);
+        let request = RequestLog::latest(&mut cluster.members().map(|(_, server)| &*server.requests), key);
         let newest = followed.holders.iter().filter_map(|node| cluster.cell(*node, key)).max();
         let purged =
-            cluster.members().filter_map(|(_, server)| server.recent.0.purged.get(&key)).max().copied();
+            cluster.members().filter_map(|(_, server)| server.recent.purged.get(&key)).max().copied();
         Self { followed, request, newest, purged }
     }
 
@@ -88,13 +88,13 @@ impl<'a> FocusRow<'a> {
 
     /// Returns the write that a replica discarded in favor of its current cell.
     pub(crate) fn discarded_by(&self, server: &Server) -> Option<Cell> {
-        let ShadowedWrite { key, discarded, kept } = server.recent.0.discarded?;
+        let ShadowedWrite { key, discarded, kept } = server.recent.discarded?;
         (key == self.followed.key && server.store.cells.get(&key) == Some(&kept)).then_some(discarded)
     }
 
     /// Returns the row's tombstone, if this replica purged it and has seen no later write.
     pub(crate) fn purged_by(&self, server: &Server) -> Option<Cell> {
-        let tombstone = server.recent.0.purged.get(&self.followed.key)?;
+        let tombstone = server.recent.purged.get(&self.followed.key)?;
         (server.store.cells.get(&self.followed.key) < Some(tombstone)).then_some(*tombstone)
     }
 }

@@ -1,13 +1,14 @@
 //! The labels that describe each node's and client's activity.
 
-use netsplit_sim::history::{Cause, Function, Outcome};
+use netsplit_sim::history::{Conditional, Cause, Function, Outcome};
 use netsplit_sim::scene::{NodeLabel, Note, Tone};
 use netsplit_sim::{NodeId, text};
 
 use super::cluster::{Cluster, FocusRow};
 use crate::gossip::Status;
 use crate::server::{PendingRequest, Server};
-use netsplit_parts::client::{Client, is_manual};
+use netsplit_parts::followed_key::StoredHints;
+use netsplit_parts::client::{OpenOperation, Client, is_manual};
 use netsplit_parts::names::{format_key, format_value};
 
 pub(super) fn node_labels(
@@ -41,8 +42,8 @@ fn membership(server: &Server) -> Option<Note> {
 
 /// Describes a node's repair, its part in the followed row, or the hints that it stores.
 fn activity(cluster: &Cluster<'_>, node: u32, server: &Server, row: &FocusRow<'_>) -> Note {
-    let most_hints = server.store.hints.iter().map(|(target, hints)| (hints.len(), *target)).max();
-    let hints = most_hints.filter(|(count, _)| *count > 0);
+    let most_hints = server.store.hints.iter().map(|(target, hints)| StoredHints { count: hints.len(), recipient: *target }).max_by_key(|hints| hints.count);
+    let hints = most_hints.filter(|hints| hints.count > 0);
     if server.job.is_running() {
         Note::new(text!("scene-cassandra-repairing"), Tone::Waiting)
     } else if hints.is_none() && !row.followed.is_featured {
@@ -71,7 +72,7 @@ fn stored_value(server: &Server, row: &FocusRow<'_>) -> Note {
 fn silent_replica(cluster: &Cluster<'_>, client: NodeId, number: u64) -> Option<[u32; 2]> {
     cluster.members().find_map(|(coordinator, server)| {
         let remembered =
-            server.recent.0.held_up.filter(|held_up| (held_up.client, held_up.number) == (client, number));
+            server.recent.held_up.filter(|held_up| (held_up.client, held_up.number) == (client, number));
         let is_match = |in_flight: &&PendingRequest| {
             (in_flight.request.client, in_flight.request.operation.number) == (client, number)
         };
@@ -84,7 +85,7 @@ fn silent_replica(cluster: &Cluster<'_>, client: NodeId, number: u64) -> Option<
 
 /// Describes a client's latest outcome, if it is worse than the generic label would suggest.
 fn bad_outcome(cluster: &Cluster<'_>, row: &FocusRow<'_>, index: usize, client: &Client) -> Option<Note> {
-    if client.oldest_open().is_some_and(|(operation, _)| is_manual(operation.number)) {
+    if client.oldest_open().is_some_and(|OpenOperation { operation, .. }| is_manual(operation.number)) {
         return None;
     }
     let (operation, outcome) = client.latest_result()?;
@@ -107,7 +108,7 @@ fn bad_outcome(cluster: &Cluster<'_>, row: &FocusRow<'_>, index: usize, client: 
     let value = format_value(newest.live_value()?);
     let has_discarded = || cluster.members().any(|(_, server)| row.discarded_by(server).is_some());
     let text = match operation.function {
-        Function::Cas if result == 0 => text!("scene-cassandra-not-applied", key = key, value = value),
+        Function::Cas if Some(result) == Conditional::DECLINED => text!("scene-cassandra-not-applied", key = key, value = value),
         Function::Read if result != newest.value => return None,
         Function::Read if row.is_resurrected(&newest) => {
             text!("scene-cassandra-read-deleted", key = key, value = value)

@@ -15,7 +15,7 @@ mod recent;
 mod token_ring;
 mod versions;
 
-use netsplit_sim::scene::{BoardKind, Counter, Scene, SceneContext, Tone, decimal};
+use netsplit_sim::scene::{ReplicaState, BoardKind, Counter, Scene, SceneContext, Tone, decimal};
 use netsplit_sim::text;
 use netsplit_sim::time::SECOND;
 
@@ -69,7 +69,7 @@ fn availability_counters(cluster: &Cluster<'_>, clients: &[(usize, &Client)]) ->
     let live = cluster.members().filter(|(node, _)| cluster.is_live(*node)).count();
     let percent = 100.0 * share_without_quorum(cluster.ring, cluster.quorum(), &cluster.live);
     let tone = if percent > 0.0 { Tone::Bad } else { Tone::Good };
-    let failed = clients.iter().map(|(_, client)| client.counts().1).sum();
+    let failed = clients.iter().map(|(_, client)| client.counts().failed).sum();
     vec![
         Counter::part(text!("scene-cassandra-nodes-up"), live as u64, cluster.members().count() as u64),
         Counter::new(text!("scene-cassandra-without-quorum"), decimal(percent, 0)).unit("%").tone(tone),
@@ -92,7 +92,7 @@ fn row_counters(cluster: &Cluster<'_>, row: &FocusRow<'_>) -> Vec<Counter> {
         ];
     }
     let replicas =
-        row.followed.holders.iter().map(|node| (*node, cluster.cell(*node, row.followed.key) == row.newest));
+        row.followed.holders.iter().map(|node| ReplicaState { node: *node, is_current: cluster.cell(*node, row.followed.key) == row.newest });
     let hints = cluster.members().map(|(_, server)| server.store.hint_count() as u64).sum();
     let discarded = cluster.context.total(DISCARDED_WRITES);
     vec![

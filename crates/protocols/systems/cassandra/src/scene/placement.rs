@@ -23,7 +23,7 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>) {
         Table::new(text!("scene-cassandra-placement"), columns.collect()).subtitle(layout(cluster));
 
     // The last row is the one that was refused most recently, if there is one.
-    let refusals = cluster.members().filter_map(|(_, server)| server.recent.0.refused);
+    let refusals = cluster.members().filter_map(|(_, server)| server.recent.refused);
     let refused = refusals.max_by_key(|(_, time)| *time).map(|(key, _)| key);
     let last = refused.filter(|key| *key >= SAMPLE_ROWS).unwrap_or(SAMPLE_ROWS);
     for key in (0..SAMPLE_ROWS).chain([last]) {

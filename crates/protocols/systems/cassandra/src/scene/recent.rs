@@ -1,7 +1,7 @@
 //! The past events that a node remembers for the scene.
 
 use netsplit_parts::client::{Request, is_manual};
-use netsplit_parts::followed_key::{RequestKind, RequestLog, RequestStatus};
+use netsplit_parts::followed_key::{RequestId, RequestKind, RequestLog, RequestStatus};
 use netsplit_sim::history::Function;
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::Map;
@@ -68,23 +68,23 @@ impl Server {
                 self.ring.current.replicas(ring_position(key)).filter(|node| self.is_up(*node)).collect()
             }
         };
-        contacted.into_iter().for_each(|node| self.requests.0.contact((key, id), node));
+        contacted.into_iter().for_each(|node| self.requests.contact(RequestId { key, id }, node));
     }
 
     /// Remembers a request that is rejected because fewer than `needed` replicas are up.
     pub(crate) fn track_rejection(&mut self, request: &Request, needed: usize, ctx: &Ctx<'_, Self>) {
         let (key, is_read) = (request.operation.key, request.operation.function == Function::Read);
-        self.recent.0.refused = Some((key, ctx.clock()));
+        self.recent.refused = Some((key, ctx.clock()));
         let kind = if is_read { RequestKind::Read(needed) } else { RequestKind::Write(needed) };
         self.begin_tracking(REJECTED_ID, request, kind, ctx);
-        self.requests.0.finish((key, REJECTED_ID), RequestStatus::Rejected);
+        self.requests.finish(RequestId { key, id: REJECTED_ID }, RequestStatus::Rejected);
     }
 
     fn begin_tracking(&mut self, id: u64, request: &Request, kind: RequestKind, ctx: &Ctx<'_, Self>) -> bool {
         let operation = request.operation;
         let is_tracked = RequestLog::covers(operation.key) || is_manual(operation.number);
         if is_tracked {
-            self.requests.0.begin((operation.key, id), (request.client, self.me), kind, ctx.time_for_scene());
+            self.requests.begin(RequestId { key: operation.key, id }, request.client, self.me, kind, ctx.time_for_scene());
         }
         is_tracked
     }

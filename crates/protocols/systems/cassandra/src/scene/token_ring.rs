@@ -7,6 +7,7 @@ use netsplit_sim::text;
 use super::cluster::{Cluster, FocusRow};
 use super::placement::layout;
 use crate::ring::{Tokens, ring_position};
+use netsplit_parts::merkle::RingRange;
 use netsplit_parts::names::format_key;
 
 /// The axis uses the upper half of a token's bits.
@@ -52,7 +53,7 @@ fn slices(tokens: &Tokens) -> Vec<Slice> {
     if tokens.len() as u64 > MAX_SLICES {
         bounds.extend((1..MAX_SLICES).map(|index| index * AXIS_END / MAX_SLICES));
     } else {
-        bounds.extend(tokens.spans().map(|((_, end), _)| end >> SHIFT));
+        bounds.extend(tokens.spans().map(|(RingRange { end, .. }, _)| end >> SHIFT));
     }
     bounds.push(AXIS_END);
     bounds.dedup();

@@ -13,6 +13,7 @@ use crate::cells::Cell;
 use crate::params::Level;
 use crate::ring::ring_position;
 use crate::server::Server;
+use netsplit_parts::merkle::RingRange;
 use netsplit_parts::followed_key::{RequestKind, TrackedRequest};
 use netsplit_parts::names::{format_key, format_value};
 
@@ -67,7 +68,7 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, row: &FocusRow
 fn ring_section(cluster: &Cluster<'_>, row: &FocusRow<'_>) -> Section {
     let (tokens, position) = (&cluster.ring.current, ring_position(row.followed.key));
     let owners: Vec<u32> = tokens.spans().map(|(_, owner)| owner).collect();
-    let first = tokens.spans().take_while(|((_, token), _)| *token < position).count();
+    let first = tokens.spans().take_while(|(RingRange { end: token, .. }, _)| *token < position).count();
     row.followed.ring_walk(&owners, first, |_| VALUE_HUE)
 }
 

@@ -1,5 +1,7 @@
 //! Costs of reads and writes, replica placement, each repair mechanism, membership changes, and random schedules.
 
+use netsplit_parts::merkle::RingRange;
+use netsplit_parts::record::NodeZone;
 use netsplit_parts::client::REQUESTS;
 use netsplit_parts::host::Hosted;
 use netsplit_parts::workload::{Arrivals, Workload};
@@ -7,7 +9,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
 use netsplit_sim::history::{Cause, Function, Observation, ObservationKind, Outcome};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::network::{DirectedLink, Network, Profile, Transport};
 use netsplit_sim::node::{Action, NodeId};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
@@ -81,7 +83,7 @@ fn latency_follows_the_responses_that_the_consistency_level_needs() {
                     for to in 0..=client {
                         let latency = Distribution::Constant(link_delay(from, to));
                         setup.network.profiles.push(Profile::new(latency, Transport::Stream));
-                        setup.network.by_link.insert((from, to), setup.network.profiles.len() as u16 - 1);
+                        setup.network.by_link.insert(DirectedLink { from, to }, setup.network.profiles.len() as u16 - 1);
                     }
                 }
                 let mut sim = engine::monitored(cluster(&setup));
@@ -129,7 +131,7 @@ fn a_node_with_more_tokens_owns_more_of_the_ring() {
     let setup = baseline().nodes(4).workload(scripted_only()).build();
     let sim = cluster(&with_node_param(setup, "n4", "num_tokens", Value::Int(48)));
     let ranges: Vec<_> = server(&sim, 0).ring.current.spans().filter(|(_, owner)| *owner == 3).collect();
-    let size: f64 = ranges.iter().map(|((start, end), _)| end.wrapping_sub(*start) as f64).sum();
+    let size: f64 = ranges.iter().map(|(RingRange { start, end }, _)| end.wrapping_sub(*start) as f64).sum();
     let share = size / u64::MAX as f64;
     // n4 has half of the 96 tokens.
     assert!(ranges.len() == 48 && (0.45..0.55).contains(&share), "{} ranges, {share}", ranges.len());
@@ -140,19 +142,19 @@ fn replicas_are_in_different_racks_and_ownership_is_balanced() {
     for strategy in ["network_topology", "simple"] {
         let params = [("strategy", Value::Choice(strategy))];
         let mut setup = baseline().nodes(9).params(&params).workload(scripted_only()).build();
-        setup.zones = (0..9).map(|at| (format!("n{}", at + 1), 1 + (at / 3) as u16)).collect();
+        setup.zones = (0..9).map(|at| NodeZone { node: format!("n{}", at + 1), zone: 1 + (at / 3) as u16 }).collect();
         let sim = engine::monitored(cluster(&setup));
         let ring = &server(&sim, 0).ring.current;
         let mut racks = 0;
         let mut owned = [0.0; 9];
         for (range, owner) in ring.spans() {
-            let replicas: Vec<u32> = ring.replicas(range.1).map(|node| node.0).collect();
+            let replicas: Vec<u32> = ring.replicas(range.end).map(|node| node.0).collect();
             assert_eq!((replicas.len(), replicas[0]), (3, owner));
             let mut all: Vec<u32> = replicas.iter().map(|node| node / 3).collect();
             all.sort_unstable();
             all.dedup();
             racks += usize::from(all.len() == 3);
-            owned[owner as usize] += range.1.wrapping_sub(range.0) as f64 / (1u128 << 64) as f64;
+            owned[owner as usize] += range.end.wrapping_sub(range.start) as f64 / (1u128 << 64) as f64;
         }
         println!("{strategy}: {racks} of {} ranges in three racks, owned {owned:.3?}", ring.len());
         assert_eq!(racks == ring.len(), strategy == "network_topology");
@@ -165,7 +167,7 @@ fn local_quorum_works_while_datacenters_are_partitioned() {
     let mut params = levels("local_quorum", "local_quorum");
     params.push(("zones", Value::Choice("datacenters")));
     let mut setup = baseline().nodes(6).params(&params).workload(scripted_only()).build();
-    setup.zones = (0..6).map(|at| (format!("n{}", at + 1), 1 + (at % 2) as u16)).collect();
+    setup.zones = (0..6).map(|at| NodeZone { node: format!("n{}", at + 1), zone: 1 + (at % 2) as u16 }).collect();
     let mut sim = engine::monitored(cluster(&setup));
     let groups =
         [[0, 2, 4, 8], [1, 3, 5, 9]].map(|group| group.map(|node| Selector::Node(NodeId(node))).to_vec());
@@ -355,8 +357,8 @@ fn run_with_random_faults(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -
     for Observation { node, kind, .. } in observed {
         match kind {
             ObservationKind::Violation(violation) => violations.push(violation.invariant),
-            ObservationKind::Invoke(operation, _) => open.push((node, operation)),
-            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
+            ObservationKind::Invoke { operation, .. } => open.push((node, operation)),
+            ObservationKind::Complete { number, outcome: Outcome::Ok(_), .. } => {
                 answers += 1;
                 let invocation =
                     open.iter().find(|(client, operation)| (*client, operation.number) == (node, number));

@@ -23,7 +23,7 @@ pub(super) fn draw(chain: &Chain<'_>, scene: &mut Scene) {
     let newest = members().map(|server| last_write(server)).max().unwrap_or(0);
     // A server that has just restarted counts everything on its disk as clean.
     let known = members().filter(|server| server.can_read).map(|server| server.clean);
-    let forgotten = chain.servers.iter().map(|server| server.commit_before_crash.0.min(newest));
+    let forgotten = chain.servers.iter().map(|server| server.commit_before_crash.min(newest));
     let committed = known.chain(forgotten).max().unwrap_or(0);
     let to = (newest + 1).next_multiple_of(STEP).max(WINDOW);
     let from = (to - WINDOW).min(committed / STEP * STEP);
@@ -63,7 +63,7 @@ fn row(chain: &Chain<'_>, server: &Server, committed: u64, newest: u64) -> Track
     row.push(Span::cells(committed, last).hue(HUE).fill(Fill::Pending));
     let missing = Span::cells(last, newest).fill(Fill::Missing);
     row.push(if server.state.is_none() { missing.label(text!("scene-chain-no-snapshot")) } else { missing });
-    if let Some((from, to)) = server.skipped.0 {
+    if let Some((from, to)) = *server.skipped {
         row.push(Span::cells(from, to).fill(Fill::Lost));
         row.note = Note::new(text!("scene-chain-skipped", count = count(to - from)), Tone::Bad);
     }

@@ -37,7 +37,7 @@ pub(super) fn draw(chain: &Chain<'_>, scene: &mut Scene) {
         Chip::new(text!("scene-chain-legend-clean")).hue(HUE),
         Chip::new(text!("scene-chain-legend-dirty")).hue(DIRTY_HUE).fill(Fill::Pending),
     ];
-    let reads = chain.servers.iter().map(|server| server.reads_answered.0).sum();
+    let reads = chain.servers.iter().map(|server| *server.reads_answered).sum();
     let queries = chain.context.total(super::VERSION_QUERIES);
     scene.counters.push(Counter::count(text!("scene-chain-reads"), reads));
     scene.counters.push(Counter::count(text!("scene-chain-queries"), queries));
@@ -66,6 +66,6 @@ fn reads(server: &Server) -> Note {
     if is_asking(server) {
         Note::new(text!("scene-chain-asks"), Tone::Waiting)
     } else {
-        text!("scene-chain-answered", count = count(server.reads_answered.0)).into()
+        text!("scene-chain-answered", count = count(*server.reads_answered)).into()
     }
 }

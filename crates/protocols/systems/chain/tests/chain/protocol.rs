@@ -38,8 +38,8 @@ fn costs(setup: &Setup) -> Vec<(Nanos, usize)> {
     sim.drain(&mut observations);
     for Observation { time, kind, .. } in observations {
         match kind {
-            ObservationKind::Invoke(..) => began = time,
-            ObservationKind::Complete(_, outcome, _) => {
+            ObservationKind::Invoke { .. } => began = time,
+            ObservationKind::Complete { outcome, .. } => {
                 assert!(matches!(outcome, Outcome::Ok(_)), "{outcome:?}");
                 spans.push((began, time - began));
             }
@@ -111,8 +111,8 @@ fn run_with_faults(seed: u64) -> Result<(usize, usize), String> {
             ObservationKind::Violation(violation) => {
                 return Err(format!("seed {seed}: {notes:#?}, at {time} ns {violation:?}"));
             }
-            ObservationKind::Complete(_, Outcome::Ok(_), _) => answered += usize::from(time > 15 * SECOND),
-            ObservationKind::Note(text, true) => notes.push((time / MILLISECOND, node.0, text.id)),
+            ObservationKind::Complete { outcome: Outcome::Ok(_), .. } => answered += usize::from(time > 15 * SECOND),
+            ObservationKind::Note { text, is_notable: true } => notes.push((time / MILLISECOND, node.0, text.id)),
             _ => {}
         }
     }

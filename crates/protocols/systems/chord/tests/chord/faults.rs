@@ -62,7 +62,7 @@ fn a_node_returns_after_a_restart_or_a_false_suspicion() {
     for (kind, length) in [("crash", "1ms"), ("crash", "10s"), ("pause", "10s"), ("partition", "10s")] {
         let run = a_minute_after(&json!({"at": "1s", "for": length, "kind": kind, "node": "n14"}));
         assert_eq!((verdict(&run, "one_ring").verdict, counter(&run, "outdated_nodes")), (Kept, 0), "{kind}");
-        assert_eq!(inspect_node(&run, 1).facts[0].1, "n14, n21", "{kind}");
+        assert_eq!(inspect_node(&run, 1).facts[0].value, "n14, n21", "{kind}");
     }
 }
 

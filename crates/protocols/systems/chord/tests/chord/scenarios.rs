@@ -1,7 +1,7 @@
 //! Node names, and lookups during a join.
 
 use netsplit_lab::catalog::declarations::catalog;
-use netsplit_lab::present::frame::inspect_node;
+use netsplit_lab::present::frame::{TableFrame, inspect_node};
 use netsplit_lab::scenario::validate;
 use netsplit_testkit::documents::run;
 use netsplit_testkit::results::verdict;
@@ -37,8 +37,8 @@ fn a_lookup_misses_a_new_node_until_the_ring_has_stabilized() {
     assert_eq!(verdict(&lookup_at("1.5s"), "correct_lookups").number, 1);
     let settled = lookup_at("10s");
     assert_eq!(verdict(&settled, "correct_lookups").number, 0);
-    let (_, fingers) = &inspect_node(&settled, 1).tables[0];
-    assert_eq!((fingers[4].0.as_str(), fingers[4].1.as_str()), ("8 + 16", "n26"));
+    let TableFrame { rows: fingers, .. } = &inspect_node(&settled, 1).tables[0];
+    assert_eq!((fingers[4].label.as_str(), fingers[4].value.as_str()), ("8 + 16", "n26"));
 }
 
 #[test]

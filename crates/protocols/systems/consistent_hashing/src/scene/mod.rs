@@ -12,6 +12,7 @@
 
 mod ring;
 
+use netsplit_parts::hashing::RingPoint;
 use netsplit_parts::client::Client;
 use netsplit_parts::followed_key::{FollowedKey, RequestLog};
 use netsplit_parts::host::{ClientTotals, Overview};
@@ -57,7 +58,7 @@ pub(crate) fn build(
     }
     ring::add_board(&mut scene, &overview.ring, &servers, clients, &followed, context);
     let request =
-        RequestLog::latest(&mut servers.iter().map(|server| &server.entered_requests.0), followed.key);
+        RequestLog::latest(&mut servers.iter().map(|server| &*server.entered_requests), followed.key);
     followed.show_request(
         &mut scene,
         &mut servers.iter().map(|server| server.ownership.me),
@@ -78,7 +79,7 @@ fn owner(arcs: &[RingArc], key: u64) -> Option<u32> {
 /// Orders the nodes by their first point on the ring.
 fn ring_order(rings: &Rings, node_count: usize) -> Vec<u32> {
     let mut order = Vec::new();
-    for (_, node) in rings.after.points() {
+    for RingPoint { node, .. } in rings.after.points() {
         if (*node as usize) < node_count && !order.contains(node) {
             order.push(*node);
         }
@@ -88,7 +89,7 @@ fn ring_order(rings: &Rings, node_count: usize) -> Vec<u32> {
 
 /// Returns the number of requests that a server has served in the last second.
 fn requests(server: &Shard, context: &SceneContext<'_>) -> u64 {
-    server.request_rate.0.per_second(context.status(server.ownership.me).elapsed)
+    server.request_rate.per_second(context.status(server.ownership.me).elapsed)
 }
 
 fn key_count(server: &Shard) -> String {

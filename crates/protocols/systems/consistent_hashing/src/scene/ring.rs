@@ -1,6 +1,6 @@
 //! The board that shows the hash ring, and below it each node's ranges.
 
-use netsplit_parts::client::Client;
+use netsplit_parts::client::{OpenOperation, Client};
 use netsplit_parts::followed_key::FollowedKey;
 use netsplit_parts::names::format_key;
 use netsplit_sim::scene::{
@@ -104,7 +104,7 @@ fn key_markers(
         return Vec::from_iter(followed_marker);
     }
     let latest_key = |(_, client): &(usize, &Client)| {
-        let open = client.oldest_open().map(|(operation, _)| operation);
+        let open = client.oldest_open().map(|OpenOperation { operation, .. }| operation);
         Some(open.or(client.latest_result().map(|(operation, _)| operation))?.key)
     };
     let mut keys: Vec<u64> = clients.iter().filter_map(latest_key).collect();

@@ -11,7 +11,7 @@ use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::view::{Detail, Item};
+use netsplit_sim::view::{TableRow, Detail, Item};
 use netsplit_sim::{Cluster, Node, NodeId, Simulation};
 use netsplit_system_consistent_hashing::{self as consistent_hashing, Shard};
 use netsplit_testkit::schedules::mixed::{self, Observer, Schedule};
@@ -46,11 +46,11 @@ impl Observer<Hosted<Shard>> for Run {
         for observation in observations {
             match &observation.kind {
                 ObservationKind::Violation(violation) => return Err(format!("{violation:?}")),
-                ObservationKind::Note(text, _) => {
+                ObservationKind::Note { text, .. } => {
                     self.left += usize::from(text.id == "ring-left");
                     self.handovers += usize::from(text.id == "ring-takes-over");
                 }
-                ObservationKind::Invoke(op, _) if op.function == Function::Write => {
+                ObservationKind::Invoke { operation: op, .. } if op.function == Function::Write => {
                     let written = WriteRecord {
                         key: op.key,
                         value: op.value,
@@ -59,7 +59,7 @@ impl Observer<Hosted<Shard>> for Run {
                     };
                     self.writes.insert((observation.node.0, op.number), written);
                 }
-                ObservationKind::Complete(number, Outcome::Ok(_), _) => {
+                ObservationKind::Complete { number, outcome: Outcome::Ok(_), .. } => {
                     if let Some(written) = self.writes.get_mut(&(observation.node.0, *number)) {
                         written.acked_at = Some(observation.time);
                     }
@@ -74,10 +74,10 @@ impl Observer<Hosted<Shard>> for Run {
 fn values(sim: &Cluster<Hosted<Shard>>, node: u32) -> BTreeMap<String, String> {
     let items = sim.observe(NodeId(node), Detail::Full).items;
     let tables = items.into_iter().filter_map(|item| match item {
-        Item::Table("values", rows) => Some(rows),
+        Item::Table { label: "values", rows } => Some(rows),
         _ => None,
     });
-    tables.flatten().map(|(key, value, _)| (key, value)).collect()
+    tables.flatten().map(|TableRow { name: key, value, .. }| (key, value)).collect()
 }
 
 fn shows_line(sim: &Cluster<Hosted<Shard>>, node: u32, what: &str) -> bool {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_parts::hashing::{Ring, cassandra_murmur3_token};
+use netsplit_parts::hashing::{RingPoint, Ring, cassandra_murmur3_token};
 use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::Value;
@@ -10,7 +10,7 @@ use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::ObservationKind;
 use netsplit_sim::node::Action;
 use netsplit_sim::time::SECOND;
-use netsplit_sim::view::{Detail, Item};
+use netsplit_sim::view::{TableRow, Detail, Item};
 use netsplit_system_consistent_hashing::CONSISTENT_HASHING;
 use netsplit_testkit::schedules::mixed;
 use netsplit_testkit::{engine, faults, seeds, with_param};
@@ -38,8 +38,8 @@ fn ring_imbalance_matches_the_formula() {
             let ring = Ring::new(0..nodes, points, |node| format!("ring{salt} node{node}"));
             let mut shares = vec![0.0; nodes as usize];
             let all = ring.points();
-            for (at, (position, node)) in all.iter().enumerate() {
-                let before = all[(at + all.len() - 1) % all.len()].0;
+            for (at, RingPoint { position, node }) in all.iter().enumerate() {
+                let before = all[(at + all.len() - 1) % all.len()].position;
                 shares[*node as usize] +=
                     position.wrapping_sub(before) as f64 / netsplit_sim::math::pow(2.0, 64.0);
             }
@@ -79,7 +79,7 @@ fn only_a_member_that_has_a_range_for_the_joiner_is_said_to_hand_one_over() {
     for id in ["ring-hands-over", "ring-takes-over"] {
         let notes = observations
             .iter()
-            .filter(|it| matches!(&it.kind, ObservationKind::Note(text, _) if text.id == id));
+            .filter(|it| matches!(&it.kind, ObservationKind::Note { text, .. } if text.id == id));
         assert_eq!(notes.count(), 1, "{id}");
     }
 }
@@ -122,11 +122,11 @@ fn a_join_moves_its_share_and_loses_no_acknowledged_write() {
                 // Count only the keys that the node serves. A row's hue identifies its owner.
                 let view = sim.observe(NodeId(node), Detail::Full);
                 view.items.into_iter().flat_map(move |item| match item {
-                    Item::Table("values", rows) => rows.into_iter().filter(|row| row.2 == node + 1).collect(),
+                    Item::Table { label: "values", rows } => rows.into_iter().filter(|row| row.hue == node + 1).collect(),
                     _ => Vec::new(),
                 })
             })
-            .map(|(key, value, _)| (key, value))
+            .map(|TableRow { name: key, value, .. }| (key, value))
             .collect();
         // Concurrent writes may end in either order: the kept value is one that nothing acknowledged later replaced.
         let writes = engine::acked_writes(&observations);

@@ -20,11 +20,11 @@ fn size(bytes: u64) -> String {
 
 /// Adds the board, with its counters and legend.
 pub(super) fn add(scene: &mut Scene, replicas: &[&Replica]) {
-    let largest = replicas.iter().map(|replica| u64::from(replica.last_message_bytes.0)).max().unwrap_or(0);
+    let largest = replicas.iter().map(|replica| u64::from(*replica.last_message_bytes)).max().unwrap_or(0);
     let end = (largest + 1).next_multiple_of(AXIS_STEP);
     let mut tracks = Tracks::new(text!("scene-crdt-messages"), 0, end).axis(text!("scene-crdt-bytes"));
     for replica in replicas {
-        let bytes = u64::from(replica.last_message_bytes.0);
+        let bytes = u64::from(*replica.last_message_bytes);
         let label = match replica.config.by {
             ReplicationMode::State => text!("scene-crdt-full-state", size = size(bytes)),
             ReplicationMode::Delta => text!("scene-crdt-delta", size = size(bytes)),

@@ -59,7 +59,7 @@ fn an_update_waits_only_for_the_local_site() {
         let observations = engine::observations(&mut sim);
         let output = observations
             .iter()
-            .find(|observations| matches!(observations.kind, ObservationKind::Complete(..)))
+            .find(|observations| matches!(observations.kind, ObservationKind::Complete { .. }))
             .expect("answered");
         assert_eq!(output.time, SECOND + 2 * LATENCY + SYNC, "{by}");
     }
@@ -187,7 +187,7 @@ const MODES: [&str; 3] = ["state", "delta", "operations"];
 /// The data types that an algorithm offers, with their ids.
 fn types(algorithm: &Algorithm) -> Vec<(&'static str, Kind)> {
     let netsplit_sim::declare::Kind::Choice(options) = algorithm.params[0].kind else { panic!("a choice") };
-    options.iter().map(|(id, _)| (*id, Kind::named(id).expect("a type"))).collect()
+    options.iter().map(|id| (*id, Kind::named(id).expect("a type"))).collect()
 }
 
 #[test]

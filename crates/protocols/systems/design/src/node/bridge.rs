@@ -58,10 +58,10 @@ impl Bridge {
         if let (_, Response::Committed(transaction)) = Response::decode(signal) {
             io.report(Report::TransactionCommitted(transaction));
         }
-        if let ((client, Response::Record(partition, record)), Some((order, time))) =
+        if let ((client, Response::Record { partition, record }), Some((order, time))) =
             (Response::decode(signal), order)
         {
-            signal = Response::Record(partition, Record { time, ..record }).encode(client);
+            signal = Response::Record { partition, record: Record { time, ..record } }.encode(client);
             io.report(Report::Read { order, created: time });
         }
         io.ctx.signal_member(self.job, signal.words, order.map(|(order, _)| Stored::Order(order).into()));

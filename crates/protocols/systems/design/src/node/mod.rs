@@ -27,6 +27,8 @@ pub(crate) mod slots;
 mod task;
 pub(crate) mod users;
 
+use std::num::NonZeroU32;
+
 use netsplit_parts::proxy::Notice;
 use netsplit_sim::composite::{self, Composite, Host, Input, JobId, Words};
 use netsplit_sim::core::Core;
@@ -34,7 +36,7 @@ use netsplit_sim::history::{Cause, Outcome};
 use netsplit_sim::node::{Action, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView};
+use netsplit_sim::view::{WorkQueue, Body, ClusterView, Detail, Item, NodeView};
 use netsplit_sim::watch::Violation;
 use netsplit_sim::{Ctx, Node, NodeId, digest};
 
@@ -403,7 +405,7 @@ impl Node for Process {
             }
         };
         if let Some(pool) = self.role.pool().filter(|_| detail >= Detail::Card) {
-            view.items.push(Item::Queue(pool.busy(), pool.queued(), pool.queue_limit()));
+            view.items.push(Item::Queue(WorkQueue { in_service: pool.busy(), waiting: pool.queued(), limit: NonZeroU32::new(pool.queue_limit()) }));
         }
         view
     }

@@ -211,7 +211,7 @@ impl Pool {
         let time_left = u64::from(order.time_left) * DEADLINE_UNIT;
         let deadline = (time_left > 0).then_some(now + time_left);
         let task = Task { span, ask, order, handler, deadline, reply_to, watcher: None };
-        io.ctx.count_exchange(Exchange::Request(span));
+        io.ctx.count_exchange(Exchange::Request { request: span });
         let Some(index) = self.instance_of(task.container()) else {
             return task.reject(Ending::Refused, Cause::Refused, io);
         };
@@ -275,7 +275,7 @@ impl Pool {
         let work = self.handlers[task.handler].work.sample(io.ctx.draw(WORK, self.tasks_started));
         self.total_work = self.total_work.saturating_add(work);
         if let Some((member, container)) = self.reports_cpu_to.zip(task.container()) {
-            io.ctx.signal_member(member, Notice::CpuUsed(container, work).encode(), None);
+            io.ctx.signal_member(member, Notice::CpuUsed { container, time: work }.encode(), None);
         }
         if self.cpu > 0.0 {
             let with_throttling = nanos_from_f64(work as f64 * self.cpu.ceil() / self.cpu);

@@ -91,7 +91,7 @@ impl Task {
             _ if answer.is_ok() => 200,
             _ => 500,
         };
-        io.ctx.count_exchange(Exchange::Response(self.span, status));
+        io.ctx.count_exchange(Exchange::Response { request: self.span, status });
         match self.reply_to {
             ReplyTo::Node(node) => io.ctx.send(node, Wire::Response { ticket: self.order.parent, answer }),
             ReplyTo::Member(job) if ending == Ending::RateLimited => io.ctx.throttle_job(job),

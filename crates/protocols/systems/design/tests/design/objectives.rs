@@ -254,11 +254,11 @@ fn the_charts_of_each_endpoint_show_which_one_fails() {
     let [(goodput, _), (errors, current), (latency, _)] = &run.time_series().endpoint_charts()[..] else {
         panic!()
     };
-    assert_eq!([&errors.lines[0].0, &errors.lines[1].0], ["GET /:id", "pay.Charge"]);
+    assert_eq!([&errors.lines[0].label, &errors.lines[1].label], ["GET /:id", "pay.Charge"]);
     assert_eq!(current, &[Some(0.0), Some(100.0)]);
     let [before, after] = [3 * SECOND / 2, 4 * SECOND].map(|time| (time / errors.bucket) as usize);
-    assert_eq!([errors.lines[1].1[before], errors.lines[1].1[after]], [Some(0.0), Some(100.0)]);
-    assert!(goodput.lines[0].1[after] > Some(25.0) && goodput.lines[1].1[after] == Some(0.0));
-    assert!(latency.lines[0].1[before] < Some(10.0) && latency.lines[1].1[before] > Some(35.0));
+    assert_eq!([errors.lines[1].values[before], errors.lines[1].values[after]], [Some(0.0), Some(100.0)]);
+    assert!(goodput.lines[0].values[after] > Some(25.0) && goodput.lines[1].values[after] == Some(0.0));
+    assert!(latency.lines[0].values[before] < Some(10.0) && latency.lines[1].values[before] > Some(35.0));
     assert!(documents::run(&tenants(json!([]))).time_series().endpoint_charts().is_empty());
 }

@@ -11,7 +11,7 @@ use crate::ring::{Ring, ring_position};
 use crate::server::Server;
 use crate::version::{Versions, digest_of, merged, tombstones, union, visible_items};
 use crate::view;
-use netsplit_parts::client::Client;
+use netsplit_parts::client::{OpenOperation, Client};
 use netsplit_parts::followed_key::{FollowedKey, RequestLog, TrackedRequest};
 use netsplit_parts::names::format_value;
 
@@ -63,7 +63,7 @@ impl<'a> Cart<'a> {
             ring,
             followed,
             key,
-            request: RequestLog::latest(&mut servers.iter().map(|(_, server)| &server.requests.0), key),
+            request: RequestLog::latest(&mut servers.iter().map(|(_, server)| &*server.requests), key),
             partition,
             homes: ring.homes(partition),
             latest: servers.iter().fold(Versions::default(), merge),
@@ -84,7 +84,7 @@ impl<'a> Cart<'a> {
         let open_operations = || clients.iter().filter_map(|(_, client)| client.oldest_open());
         for edit in self.edits.values().filter(|edit| edit.is_acknowledged) {
             let is_being_edited =
-                open_operations().any(|(open, _)| open.function != Function::Poll && open.value == edit.item);
+                open_operations().any(|OpenOperation { operation: open, .. }| open.function != Function::Poll && open.value == edit.item);
             if is_being_edited {
                 continue;
             }
@@ -121,7 +121,7 @@ impl<'a> Cart<'a> {
     /// Returns the repair from which a node has its current versions.
     pub(crate) fn repair_of(&self, server: &Server) -> Option<Repair> {
         let digest = digest_of(&server.store.versions(self.key));
-        server.recent.0.repair.filter(|repair| repair.key == self.key && repair.digest == digest)
+        server.recent.repair.filter(|repair| repair.key == self.key && repair.digest == digest)
     }
 
     pub(crate) fn has_removals(&self) -> bool {
@@ -130,7 +130,7 @@ impl<'a> Cart<'a> {
 }
 
 fn last_edits(servers: &[(usize, &Server)], key: u64) -> Map<u64, Edit> {
-    let all = servers.iter().flat_map(|(_, server)| &server.recent.0.edits);
+    let all = servers.iter().flat_map(|(_, server)| &server.recent.edits);
     let mut edits: Vec<Edit> = all.filter(|edit| edit.key == key).copied().collect();
     sort_by_key(&mut edits, |edit| edit.time);
     let mut last = Map::new();

@@ -6,7 +6,8 @@ use netsplit_sim::text;
 
 use super::cart::{Cart, describe, list};
 use crate::server::Server;
-use netsplit_parts::client::{Client, is_manual};
+use netsplit_parts::followed_key::StoredHints;
+use netsplit_parts::client::{OpenOperation, Client, is_manual};
 use netsplit_parts::names::{format_value, is_readable};
 
 pub(super) fn node_labels(cart: &Cart<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabel> {
@@ -27,7 +28,7 @@ fn node_state(cart: &Cart<'_>, node: u32, server: &Server) -> Note {
     if !cart.context.is_story {
         let home = server.store.hints.keys().next().map(|(home, _)| *home);
         let count = server.store.hints.keys().filter(|(other, _)| Some(*other) == home).count();
-        return cart.followed.role(node, cart.request.as_ref(), home.map(|home| (count, home)));
+        return cart.followed.role(node, cart.request.as_ref(), home.map(|home| StoredHints { count, recipient: home }));
     }
     if let Some((home, _)) = server.store.hints.keys().next() {
         return Note::new(text!("scene-dynamo-hint-for", node = cart.context.name(*home)), Tone::Waiting);
@@ -46,7 +47,7 @@ fn node_state(cart: &Cart<'_>, node: u32, server: &Server) -> Note {
 
 /// Describes a cart operation whose items have readable names. Other operations and failures keep the generic label.
 fn client_state(cart: &Cart<'_>, node: u32, client: &Client) -> Option<Note> {
-    if let Some((operation, _)) = client.oldest_open().filter(|(operation, _)| is_manual(operation.number)) {
+    if let Some(OpenOperation { operation, .. }) = client.oldest_open().filter(|OpenOperation { operation, .. }| is_manual(operation.number)) {
         return Some(Note::new(describe_open(operation), Tone::Waiting));
     }
     let (operation, Outcome::Ok(result)) = client.latest_result()? else { return None };
@@ -73,7 +74,7 @@ fn describe_open(operation: Operation) -> String {
 /// Describes a read, which is bad news if it contradicts an edit that was acknowledged before it.
 fn describe_read(cart: &Cart<'_>, library: &Server, key: u64, items: &[u64]) -> Note {
     let mut earlier =
-        cart.edits.values().filter(|edit| edit.key == key && edit.time < library.recent.0.read_at);
+        cart.edits.values().filter(|edit| edit.key == key && edit.time < library.recent.read_at);
     let is_wrong = earlier.any(|edit| edit.is_acknowledged && edit.is_removal == items.contains(&edit.item));
     let text = match items {
         [] => text!("scene-dynamo-read-empty"),

@@ -27,7 +27,7 @@ fn rewrites<'a>(cart: &Cart<'a>) -> impl Iterator<Item = (u32, &'a Rewrite)> + u
     let all = cart
         .servers
         .iter()
-        .filter_map(|(node, server)| Some((*node as u32, server.recent.0.rewrite.as_deref()?)));
+        .filter_map(|(node, server)| Some((*node as u32, server.recent.rewrite.as_deref()?)));
     all.filter(move |(_, rewrite)| rewrite.operation.key == key)
 }
 

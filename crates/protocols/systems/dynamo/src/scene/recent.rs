@@ -11,7 +11,7 @@ use crate::coordinate::RequestState;
 use crate::server::Server;
 use crate::version::{Version, Versions, digest_of};
 use netsplit_parts::client::{Answer, is_manual};
-use netsplit_parts::followed_key::{RequestKind, RequestLog, RequestStatus};
+use netsplit_parts::followed_key::{RequestId, RequestKind, RequestLog, RequestStatus};
 use netsplit_parts::names::is_name;
 
 const MAX_EDITS: usize = 32;
@@ -131,15 +131,15 @@ impl Recent {
 }
 
 impl Server {
-    /// Remembers the start of a request, given by its key and id, if the scene may follow its cart.
+    /// Remembers the start of a request, if the scene may follow its cart.
     pub(crate) fn track_request(
         &mut self,
-        request: (u64, u64),
+        request: RequestId,
         sender: NodeId,
         state: &RequestState,
         ctx: &Ctx<'_, Self>,
     ) {
-        if !RequestLog::covers(request.0) {
+        if !RequestLog::covers(request.key) {
             return;
         }
         let (kind, contacted) = match state {
@@ -149,8 +149,8 @@ impl Server {
             }
             RequestState::Forwarded { to, .. } => (RequestKind::Other, vec![*to]),
         };
-        self.requests.0.begin(request, (sender, self.me), kind, ctx.time_for_scene());
-        contacted.into_iter().for_each(|node| self.requests.0.contact(request, node));
+        self.requests.begin(request, sender, self.me, kind, ctx.time_for_scene());
+        contacted.into_iter().for_each(|node| self.requests.contact(request, node));
     }
 
     /// Remembers a request that is rejected because too few nodes are healthy.
@@ -162,8 +162,8 @@ impl Server {
         ctx: &Ctx<'_, Self>,
     ) {
         if RequestLog::covers(key) {
-            self.requests.0.begin((key, REJECTED_ID), (sender, self.me), kind, ctx.time_for_scene());
-            self.requests.0.finish((key, REJECTED_ID), RequestStatus::Rejected);
+            self.requests.begin(RequestId { key, id: REJECTED_ID }, sender, self.me, kind, ctx.time_for_scene());
+            self.requests.finish(RequestId { key, id: REJECTED_ID }, RequestStatus::Rejected);
         }
     }
 
@@ -178,7 +178,7 @@ impl Server {
         let has_changed = self.store_versions(None, key, versions, ctx);
         if has_changed && is_name(key) {
             let digest = digest_of(&self.store.versions(key));
-            self.recent.0.repair =
+            self.recent.repair =
                 Some(Repair { key, kind, source: source.0, digest, elapsed: ctx.elapsed() });
         }
         has_changed

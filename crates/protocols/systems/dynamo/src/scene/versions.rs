@@ -129,7 +129,7 @@ fn stored_chip(cart: &Cart<'_>, version: &Version, siblings: usize) -> Chip {
 
 /// Returns the version with which a node threw away a lost item.
 fn overwritten(cart: &Cart<'_>, server: &Server) -> Option<Chip> {
-    let (key, version) = server.recent.0.dropped.as_ref()?;
+    let (key, version) = server.recent.dropped.as_ref()?;
     let has_lost_item = *key == cart.key && cart.lost_items.iter().any(|item| version.items.contains(item));
     has_lost_item.then(|| chip(cart, version).id("overwritten").fill(Fill::Lost))
 }

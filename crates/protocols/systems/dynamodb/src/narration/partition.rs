@@ -153,7 +153,7 @@ impl<'a> Partition<'a> {
             waits.push(degrading(id).awaiting([to]).with("region", receiver.region + 1));
         }
         // The meter reports whole seconds, so reading it a second ahead gives the current one.
-        let (throttled, now) = (leader.recent.0.throttled, self.cluster.elapsed(leader));
+        let (throttled, now) = (leader.recent.throttled, self.cluster.elapsed(leader));
         if throttled.last(now) + throttled.last(now + SECOND) > 0 {
             let wait = degrading("why-dynamodb-hot-partition").with("units", PARTITION_LIMITS[1]);
             waits.push(wait.vary("partitions"));

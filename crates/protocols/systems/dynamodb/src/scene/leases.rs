@@ -22,7 +22,7 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
         .axis(text!("scene-dynamodb-time"));
     let (home, voters) = (cluster.layout.home(0, partition), cluster.voters(0, partition));
     let replicas =
-        cluster.replicas(0, partition).filter(|it| home.contains(&it.me) || !it.recent.0.terms.is_empty());
+        cluster.replicas(0, partition).filter(|it| home.contains(&it.me) || !it.recent.terms.is_empty());
     board.rows = replicas.map(|replica| row(cluster, replica, voters.contains(&replica.me))).collect();
     board.markers.push(Marker::line(now, text!("scene-dynamodb-now")));
     scene.board = Some(Board::Clocks(board));
@@ -35,7 +35,7 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
 }
 
 fn row(cluster: &Cluster<'_>, replica: &Replica, is_voter: bool) -> Track {
-    let (now, terms) = (cluster.elapsed(replica), &replica.recent.0.terms);
+    let (now, terms) = (cluster.elapsed(replica), &replica.recent.terms);
     let true_time = |elapsed: Nanos| true_time(cluster, replica, elapsed);
     let mut row = Track::new(Header::node(replica.me.0).note(map::role(cluster, replica, is_voter)));
     for (index, term) in terms.iter().enumerate() {
@@ -64,10 +64,10 @@ fn true_time(cluster: &Cluster<'_>, replica: &Replica, elapsed: Nanos) -> Nanos 
 /// The lease that a replica held before it crashed, as its followers remember it.
 fn forgotten_lease(cluster: &Cluster<'_>, replica: &Replica) -> Option<(Nanos, Nanos)> {
     let grants = cluster.replicas(replica.region, replica.partition).filter_map(|peer| {
-        let (from, until) = *peer.recent.0.granted.get(&replica.me)?;
+        let (from, until) = *peer.recent.granted.get(&replica.me)?;
         Some((true_time(cluster, peer, from), true_time(cluster, peer, until)))
     });
-    grants.max_by_key(|(_, until)| *until).filter(|_| replica.recent.0.terms.is_empty())
+    grants.max_by_key(|(_, until)| *until).filter(|_| replica.recent.terms.is_empty())
 }
 
 /// Draws a lease. If its heartbeats have stopped, the part after the last one is marked.

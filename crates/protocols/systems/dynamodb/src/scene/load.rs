@@ -34,8 +34,8 @@ fn load(cluster: &Cluster<'_>, partition: u32) -> Load {
         from: edge(partition),
         to: edge(partition + 1),
         units,
-        throttled_writes: leader.map_or(0, |leader| leader.recent.0.throttled.last(cluster.elapsed(leader))),
-        hot_key: leader.and_then(|leader| leader.recent.0.hot_key()).filter(|_| units >= LIMIT / 4),
+        throttled_writes: leader.map_or(0, |leader| leader.recent.throttled.last(cluster.elapsed(leader))),
+        hot_key: leader.and_then(|leader| leader.recent.hot_key()).filter(|_| units >= LIMIT / 4),
     }
 }
 

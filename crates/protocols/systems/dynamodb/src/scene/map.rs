@@ -109,7 +109,7 @@ pub(super) fn role(cluster: &Cluster<'_>, replica: &Replica, is_voter: bool) -> 
     let (reachable, voters) = cluster.reachable_voters(replica);
     let (text, tone) = match replica.leader_state {
         Some(_) if reachable * 2 <= voters => (text!("scene-dynamodb-no-quorum"), Tone::Bad),
-        Some(_) if replica.recent.0.throttled.last(now) > 0 => {
+        Some(_) if replica.recent.throttled.last(now) > 0 => {
             (text!("scene-dynamodb-throttling"), Tone::Bad)
         }
         Some(_) if replica.leads(cluster.layout, now) => (text!("scene-dynamodb-leader"), Tone::Normal),
@@ -157,7 +157,7 @@ fn misses_leader(cluster: &Cluster<'_>, replica: &Replica) -> bool {
 
 /// The replica that has recently told this one that it still hears the leader.
 fn leader_confirmed_by(cluster: &Cluster<'_>, replica: &Replica) -> Option<NodeId> {
-    let (peer, at) = replica.recent.0.leader_confirmed?;
+    let (peer, at) = replica.recent.leader_confirmed?;
     let is_recent = cluster.elapsed(replica) < at + 2 * cluster.layout.config.silence;
     (is_recent && misses_leader(cluster, replica)).then_some(peer)
 }
@@ -236,7 +236,7 @@ fn replica_state(cluster: &Cluster<'_>, replica: &Replica) -> Option<Note> {
 fn read_state(cluster: &Cluster<'_>, node: u32, client: &Client) -> Option<Note> {
     let tone = client.activity(cluster.context.status(node).elapsed).tone;
     let (operation, outcome) = match tone {
-        Tone::Waiting => (client.oldest_open()?.0, None),
+        Tone::Waiting => (client.oldest_open()?.operation, None),
         _ => client.latest_result().map(|(operation, outcome)| (operation, Some(outcome)))?,
     };
     if operation.function != Function::Read {

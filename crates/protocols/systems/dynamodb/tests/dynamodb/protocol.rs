@@ -10,7 +10,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, Outcome};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::network::{DirectedLink, Network, Profile, Transport};
 use netsplit_sim::node::{Action, NodeId};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
@@ -57,7 +57,7 @@ fn operation(sim: &Cluster<Hosted<Member>>, function: Function) -> Action {
 const PERIODIC_MESSAGES: [&str; 5] =
     ["Heartbeat", "Lease extended", "Membership", "Consumed units", "Tokens"];
 
-/// The cost of an operation at 3 s: its latency (ns) and the messages sent within the next second.
+/// The cost of an operation at 3 s: its latency and the messages sent within the next second.
 fn cost(setup: &Setup, function: Function, warm: bool) -> (Nanos, String) {
     let mut sim = cluster(setup);
     if warm {
@@ -70,7 +70,7 @@ fn cost(setup: &Setup, function: Function, warm: bool) -> (Nanos, String) {
     let observations = engine::observations(&mut sim);
     let completion = observations
         .iter()
-        .rfind(|event| matches!(event.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+        .rfind(|event| matches!(event.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. }));
     let mut messages = BTreeMap::new();
     for record in sim.core().trace.iter().skip(before).filter(|record| record.kind == Kind::Arrive) {
         let label = DYNAMODB.messages[record.label as usize].label;
@@ -95,8 +95,8 @@ fn a_write_takes_one_paxos_round_and_a_read_takes_none() {
     let mut far = idle_setup(&[]);
     far.network.profiles.push(Profile::new(Distribution::Constant(90 * MS), Transport::Stream));
     for other in 0..2 {
-        far.network.by_link.insert((2, other), 1);
-        far.network.by_link.insert((other, 2), 1);
+        far.network.by_link.insert(DirectedLink { from: 2, to: other }, 1);
+        far.network.by_link.insert(DirectedLink { from: other, to: 2 }, 1);
     }
     assert_eq!(cost(&far, Function::Write, true), (6 * HOP + SYNC, write));
     // The write also reaches the index, which has its own logs.
@@ -124,7 +124,7 @@ const HOST_CRASH: FaultKind = FaultKind::Crash { host: true };
 fn notes(sim: &mut Cluster<Hosted<Member>>) -> Vec<(&'static str, Nanos)> {
     let observations = engine::observations(sim);
     let note = |observation: Observation| match observation.kind {
-        ObservationKind::Note(text, _) => Some((text.id, observation.time)),
+        ObservationKind::Note { text, .. } => Some((text.id, observation.time)),
         ObservationKind::Violation(violation) => panic!("{violation:?}"),
         _ => None,
     };
@@ -179,10 +179,10 @@ fn a_log_replica_restores_the_quorum_until_a_full_copy_is_back() {
         let observations = engine::observations(&mut sim);
         let completion = observations
             .iter()
-            .any(|event| matches!(event.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+            .any(|event| matches!(event.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. }));
         assert_eq!(completion, writes, "{logs} log nodes");
         let joined = observations.iter().find(
-            |event| matches!(&event.kind, ObservationKind::Note(text, _) if text.id == "dynamodb-log-replica"),
+            |event| matches!(&event.kind, ObservationKind::Note { text, .. } if text.id == "dynamodb-log-replica"),
         );
         if let Some(joined) = joined {
             println!("n3 is silent from 3 s on, and a log replica votes after {} ns", joined.time);
@@ -271,11 +271,11 @@ fn client_history(observations: &[Observation]) -> History {
     let mut history: History = Vec::new();
     for observation in observations {
         match &observation.kind {
-            ObservationKind::Invoke(operation, _) => {
+            ObservationKind::Invoke { operation, .. } => {
                 open.insert((observation.node.0, operation.number), history.len());
                 history.push((*operation, observation.time, None));
             }
-            ObservationKind::Complete(number, Outcome::Ok(value), _) => {
+            ObservationKind::Complete { number, outcome: Outcome::Ok(value), .. } => {
                 if let Some(at) = open.get(&(observation.node.0, *number)) {
                     history[*at].2 = Some((observation.time, *value));
                 }
@@ -319,8 +319,8 @@ fn weaker_settings_break_stronger_promises() {
             // The link between the two regions, n1 to n3 and n4 to n6.
             setup.network.profiles.push(Profile::new(Distribution::Constant(80 * MS), Transport::Stream));
             for (one, other) in (0..3).flat_map(|one| (3..6).map(move |other| (one, other))) {
-                setup.network.by_link.insert((one, other), 1);
-                setup.network.by_link.insert((other, one), 1);
+                setup.network.by_link.insert(DirectedLink { from: one, to: other }, 1);
+                setup.network.by_link.insert(DirectedLink { from: other, to: one }, 1);
             }
             setup.workload =
                 Workload { clients: 4, rate: 60.0, keys: 2, stop: 6 * SECOND, ..Workload::default() };
@@ -367,11 +367,11 @@ fn guarantees_hold_under_random_faults() {
                     dropped += 1
                 }
                 ObservationKind::Violation(violation) => panic!("seed {seed}, at {time} ns: {violation:?}"),
-                ObservationKind::Complete(_, Outcome::Ok(_), _) => {
+                ObservationKind::Complete { outcome: Outcome::Ok(_), .. } => {
                     answered += 1;
                     late_answers += u64::from(time > 16 * SECOND);
                 }
-                ObservationKind::Note(text, _) => {
+                ObservationKind::Note { text, .. } => {
                     leader_terms += u64::from(text.id == "dynamodb-serves");
                     changes += u64::from(text.id == "dynamodb-log-replica" || text.id == "dynamodb-returns");
                 }

@@ -108,7 +108,7 @@ fn label(node: u32, site: &Site, update: Option<Update>) -> NodeLabel {
 /// Returns an arrow from the peer that updated a site, if that happened during the last cycle.
 fn arrow(node: u32, site: &Site, context: &SceneContext<'_>) -> Option<Flow> {
     let elapsed = context.status(node).elapsed;
-    let arrival = site.trail.0.arrival.filter(|arrival| elapsed < arrival.at + site.config.cycle)?;
+    let arrival = site.trail.arrival.filter(|arrival| elapsed < arrival.at + site.config.cycle)?;
     let label = if arrival.is_repair { text!("scene-epidemics-anti-entropy") } else { String::new() };
     Some(Flow::new(arrival.from, node).label(label).hue(SPREADING_HUE))
 }

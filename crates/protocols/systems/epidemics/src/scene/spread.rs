@@ -26,7 +26,7 @@ impl Progress {
         let now = context.now();
         let cycle = sites.first().map_or(1, |(_, site)| site.config.cycle);
         let true_time = |(node, site): &(usize, &Site)| {
-            let arrival = site.trail.0.arrival.filter(|arrival| arrival.version == update.version)?;
+            let arrival = site.trail.arrival.filter(|arrival| arrival.version == update.version)?;
             Some(now.saturating_sub(context.status(*node as u32).elapsed.saturating_sub(arrival.at)))
         };
         let times: Vec<Nanos> = sites.iter().filter_map(true_time).collect();

@@ -21,7 +21,7 @@ type Deletion = Option<(u64, Version)>;
 /// Adds the board and its legend. After a deletion, the labels and counters follow that deletion as well.
 pub(super) fn add(scene: &mut Scene, sites: &Sites<'_>, context: &SceneContext<'_>) {
     let deletion =
-        sites.iter().filter_map(|(_, site)| site.trail.0.deletion).max_by_key(|(_, version)| *version);
+        sites.iter().filter_map(|(_, site)| site.trail.deletion).max_by_key(|(_, version)| *version);
     let keys = visible_keys(sites, deletion);
     let columns = keys.iter().map(|key| Column::new(Header::new(format_key(*key))));
     let mut table = Table::new(text!("scene-epidemics-versions"), columns.collect());
@@ -40,7 +40,7 @@ pub(super) fn add(scene: &mut Scene, sites: &Sites<'_>, context: &SceneContext<'
         Chip::new(text!("scene-epidemics-legend-deleted")).fill(Fill::Tinted).tone(Tone::Bad),
     ];
     if deletion.is_some() {
-        let informed = sites.iter().filter(|(_, site)| site.trail.0.deletion == deletion).count();
+        let informed = sites.iter().filter(|(_, site)| site.trail.deletion == deletion).count();
         let holders = sites.iter().filter(|(_, site)| holds_deleted(site, deletion)).count();
         scene.counters = vec![
             Counter::part(text!("scene-epidemics-saw-deletion"), informed as u64, sites.len() as u64),
@@ -73,7 +73,7 @@ fn holds_deleted(site: &Site, deletion: Deletion) -> bool {
 fn deletion_state(site: &Site, deletion: Deletion) -> Option<Note> {
     let (key, _) = deletion?;
     let has_value = site.items.get(&key).is_some_and(|item| item.versioned.value.is_some());
-    match (holds_deleted(site, deletion), site.trail.0.deletion == deletion) {
+    match (holds_deleted(site, deletion), site.trail.deletion == deletion) {
         (true, true) => Some(Note::new(text!("scene-epidemics-resurrected"), Tone::Bad)),
         (true, false) => Some(Note::new(text!("scene-epidemics-missed-deletion"), Tone::Warning)),
         (false, true) if !has_value => Some(text!("scene-epidemics-deleted", key = format_key(key)).into()),

@@ -211,7 +211,7 @@ impl Role<Node> for Database {
         if self.is_standby() {
             let timeout = self.config.failover_timeout;
             let left = timeout.saturating_sub(status.elapsed.saturating_sub(self.report_seen_at));
-            view.items.push(Item::Timer("etcd-failover-timer", left, timeout));
+            view.items.push(Item::Timer { label: "etcd-failover-timer", remaining: left, total: timeout });
         }
         view
     }

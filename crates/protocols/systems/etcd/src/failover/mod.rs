@@ -20,7 +20,7 @@ use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::raft::Members;
-use netsplit_parts::record::{Algorithm, LEADER_ELECTION, Leader, Setup, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, LEADER_ELECTION, Leader, Setup, Uses};
 use netsplit_parts::{build_on_demand, parameters};
 use netsplit_sim::declare::{Aspect, NodeRole, Promise, Settings};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -38,7 +38,7 @@ pub(crate) static FAILOVER: Algorithm = Algorithm {
     id: "etcd_failover",
     semantics: 2,
     pattern: LEADER_ELECTION,
-    nodes: (1, 7, 3),
+    nodes: ServerCount { min: 1, max: 7, default: 3 },
     params: Config::TABLE,
     aliases: crate::aliases::ALIASES,
     leader: Leader::Marked("server"),
@@ -46,7 +46,7 @@ pub(crate) static FAILOVER: Algorithm = Algorithm {
     operations: &[Object::WORK],
     messages: &concat_kinds::<{ REQUESTS.len() + Etcd::KINDS.len() }>(&[REQUESTS, Etcd::KINDS]),
     series: Metrics::SERIES,
-    lanes: &[("leaders", ""), ("primaries", "")],
+    lanes: &["leaders", "primaries"],
     uses: |_| Uses { keys: false, ..Uses::DATA },
     promises: |_| vec![Promise::not_promised("live", Aspect::Liveness)],
     node_params: &[

@@ -49,7 +49,7 @@ pub(super) fn hue(node: u32, nodes: &Nodes<'_>) -> u32 {
 fn contender_row(node: u32, session: &Session, hue: u32, context: &SceneContext<'_>) -> Track {
     let (now, time) = (context.now(), |elapsed| context.true_time(node, elapsed));
     let mut track = Track::new(Header::node(node).hue(hue));
-    let Some(tenure) = session.last_tenure.0 else { return track };
+    let Some(tenure) = *session.last_tenure else { return track };
     let (end, deadline) = tenure.end.unwrap_or((context.status(node).elapsed, session.deadline));
     let (end, deadline) = (time(end), time(deadline));
     let held = Span::bar(time(tenure.start), end.min(deadline)).id(format!("lock-{}", context.name(node)));

@@ -13,7 +13,7 @@ use crate::{Server, Session};
 use netsplit_parts::log_board::{LATEST_ENTRIES, write_label};
 use netsplit_parts::names::is_name;
 use netsplit_parts::raft::Payload;
-use netsplit_parts::raft::scene::{log_window, write_id};
+use netsplit_parts::raft::scene::{LogWindow, log_window, write_id};
 
 const HUE: u32 = 2;
 const MAX_WATCHER_ROWS: usize = 2;
@@ -33,7 +33,7 @@ pub(super) fn board(nodes: &Nodes<'_>, context: &SceneContext<'_>) -> Tracks {
         .map(|(node, session)| recent_gap(*node, session, context).map_or(session.revision, |gap| gap.after));
     let first = members().map(|server| server.store.revision).chain(watched).fold(revision, u64::min);
     let last = members().map(|server| server.store.revision + pending(server)).fold(revision, u64::max);
-    let (recent, _) = log_window(first, last);
+    let LogWindow { from: recent, .. } = log_window(first, last);
 
     let board = Tracks::new(text!("scene-etcd-history"), 0, last);
     let mut board = board.axis(text!("scene-etcd-revision")).folding(Folding::new("scene-etcd-revisions"));
@@ -65,7 +65,7 @@ pub(super) fn legend() -> Vec<Chip> {
 /// Returns the revisions that a watch has just lost to compaction.
 pub(super) fn recent_gap(node: u32, session: &Session, context: &SceneContext<'_>) -> Option<WatchGap> {
     let elapsed = context.status(node).elapsed;
-    session.last_gap.0.filter(|gap| gap.until > gap.after && elapsed.saturating_sub(gap.at) < GAP_SHOWN_FOR)
+    session.last_gap.filter(|gap| gap.until > gap.after && elapsed.saturating_sub(gap.at) < GAP_SHOWN_FOR)
 }
 
 /// Counts the commands in a member's log that it has not applied.

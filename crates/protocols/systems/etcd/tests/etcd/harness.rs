@@ -114,8 +114,8 @@ impl Recorder {
         for observation in observations {
             match observation.kind {
                 // Lock operations are checked by the lab.
-                ObservationKind::Invoke(op, _) if op.number >= Operation::FIRST_BACKGROUND => {}
-                ObservationKind::Invoke(op, _) => {
+                ObservationKind::Invoke { operation: op, .. } if op.number >= Operation::FIRST_BACKGROUND => {}
+                ObservationKind::Invoke { operation: op, .. } => {
                     let call = match op.function {
                         Function::Write => Call::Write { key: op.key, value: op.value },
                         Function::Cas => {
@@ -129,7 +129,7 @@ impl Recorder {
                         self.history.invoke(self.processes, call, observation.time, observation.event);
                     self.open.insert((observation.node.0, op.number), (record, op.function, op.key));
                 }
-                ObservationKind::Complete(number, outcome, _) => {
+                ObservationKind::Complete { number, outcome, .. } => {
                     let Some((record, function, key)) = self.open.remove(&(observation.node.0, number))
                     else {
                         continue;

@@ -80,7 +80,7 @@ fn run_operation(
     let messages = count(sim) - count(control.as_ref());
     let observations = engine::observations(sim);
     let found = observations.iter().find_map(|observation| match observation.kind {
-        ObservationKind::Complete(_, Outcome::Ok(answer), _) if observation.time >= start => {
+        ObservationKind::Complete { outcome: Outcome::Ok(answer), .. } if observation.time >= start => {
             Some((observation.time - start, answer))
         }
         _ => None,
@@ -268,7 +268,7 @@ fn without_a_majority_only_serializable_reads_are_answered() {
             sim.run(at + 5 * SECOND, u64::MAX);
             let observations = engine::observations(&mut sim);
             let answered = observations.iter().any(|observation| {
-                matches!(observation.kind, ObservationKind::Complete(_, Outcome::Ok(_), _))
+                matches!(observation.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. })
             });
             let expected = if reads == "serializable" { up > 0 } else { up.count_ones() * 2 > nodes };
             assert_eq!(answered, expected, "{reads}, function {function}, up {up:b} of {nodes}");

@@ -89,8 +89,8 @@ impl JobManager {
             failures: Failures::default(),
             slot_timeout: None,
             restarts: 0,
-            last_failure: DisplayOnly(None),
-            restart_delay: DisplayOnly((0, 0)),
+            last_failure: DisplayOnly::new(None),
+            restart_delay: DisplayOnly::new((0, 0)),
         }
     }
 
@@ -198,9 +198,9 @@ impl JobManager {
     /// Cancels all tasks, and asks the restart strategy what comes next.
     fn fail_over(&mut self, cause: Cause, ctx: &mut Context<'_>) {
         let is_same_outage = self.state == JobState::WaitingForSlots
-            && self.last_failure.0.is_some_and(|(previous, _)| previous == cause);
+            && self.last_failure.is_some_and(|(previous, _)| previous == cause);
         if !is_same_outage {
-            self.last_failure.0 = Some((cause, ctx.elapsed()));
+            *self.last_failure = Some((cause, ctx.elapsed()));
         }
         self.checkpoints.abort();
         for (index, slot) in
@@ -214,7 +214,7 @@ impl JobManager {
             Some(delay) => {
                 self.state = JobState::Restarting;
                 self.restarts += 1;
-                self.restart_delay.0 = (ctx.elapsed(), delay);
+                *self.restart_delay = (ctx.elapsed(), delay);
                 set_timer(delay, Timer::RestartDelay(self.attempt), ctx);
                 ctx.notable(|| Text::new("flink-restarts").with("delay", Arg::Time(delay)));
             }

@@ -71,7 +71,7 @@ impl JobManager {
         }
         let slot = &mut self.slots[index];
         (slot.is_alive, slot.incarnation, slot.failed_heartbeats) = (true, report.incarnation, 0);
-        slot.last_report.0 = ctx.elapsed();
+        *slot.last_report = ctx.elapsed();
         let timeout = set_timer(self.config.heartbeat_timeout, Timer::HeartbeatTimeout(index), ctx);
         if let Some(previous) = slot.timeout.replace(timeout) {
             ctx.cancel(previous);

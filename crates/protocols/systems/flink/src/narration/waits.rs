@@ -90,7 +90,7 @@ impl<'a> Waits<'a> {
             |it: &TaskId| self.context.is_running(self.node(*it)) && self.job.task(*it).is_some();
         let running = self.config.tasks().filter(is_running);
         let wait = running.fold(self.wait("why-flink-manager-silent"), |wait, task| {
-            let elapsed = self.context.since(self.node(task), self.job.task_manager(task).last_heartbeat.0);
+            let elapsed = self.context.since(self.node(task), *self.job.task_manager(task).last_heartbeat);
             wait.timer(self.node(task), elapsed, self.config.heartbeat_timeout)
         });
         if wait.countdowns.is_empty() {
@@ -101,8 +101,8 @@ impl<'a> Waits<'a> {
     }
 
     fn restart_delay(&self) -> Reason {
-        let (start, delay) = self.job.manager.restart_delay.0;
-        let wait = match self.job.manager.last_failure.0 {
+        let (start, delay) = *self.job.manager.restart_delay;
+        let wait = match *self.job.manager.last_failure {
             Some((Cause::Task(node), _)) => {
                 Reason::blocking(Text::new("why-flink-task-delay")).awaiting([node.0])
             }
@@ -140,7 +140,7 @@ impl<'a> Waits<'a> {
             let wait = wait.tally(slot(node).failed_heartbeats.into(), self.config.heartbeat_failures.into());
             return Some(wait.adjustable("heartbeat_interval"));
         }
-        let elapsed = self.context.since(MANAGER, silent.iter().map(|node| slot(node).last_report.0).min()?);
+        let elapsed = self.context.since(MANAGER, silent.iter().map(|node| *slot(node).last_report).min()?);
         let wait = self.wait("why-flink-heartbeat").timer(MANAGER, elapsed, self.config.heartbeat_timeout);
         Some(about_heartbeats(wait.awaiting(silent)))
     }
@@ -208,7 +208,7 @@ impl<'a> Waits<'a> {
         let slowed = self.config.tasks().filter(|task| self.context.is_slow(self.node(*task)));
         let loads = slowed.filter_map(|task| {
             let node = self.node(task);
-            Some((self.job.task(task)?.meter.0.percentages(self.context.status(node).elapsed)[0], node))
+            Some((self.job.task(task)?.meter.percentages(self.context.status(node).elapsed)[0], node))
         });
         let (busy, node) = loads.max()?;
         let reason = if busy >= SATURATED {

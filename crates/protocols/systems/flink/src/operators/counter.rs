@@ -39,7 +39,7 @@ impl CounterState {
     }
 
     fn discarded_window(&mut self, start: Nanos) -> &mut Summary {
-        let discarded = &mut self.discarded.0;
+        let discarded = &mut *self.discarded;
         if discarded.len() >= MAX_DISCARDED_WINDOWS && !discarded.contains_key(&start) {
             discarded.pop_first();
         }
@@ -133,7 +133,7 @@ impl Counter {
         let first_kept = (watermark + 1).saturating_sub(size + self.config.allowed_lateness);
         let kept = state.windows.split_off(&first_kept);
         for (start, window) in std::mem::replace(&mut state.windows, kept) {
-            state.discarded_window(start).clone_from(&window.summary.0);
+            state.discarded_window(start).clone_from(&*window.summary);
         }
     }
 }

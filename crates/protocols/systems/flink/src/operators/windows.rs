@@ -72,8 +72,8 @@ impl Window {
         pane.count += 1;
         pane.is_due = !has_fired;
         self.is_due |= !has_fired;
-        self.summary.0.add(click.time);
-        self.summary.0.late += u64::from(has_fired);
+        self.summary.add(click.time);
+        self.summary.late += u64::from(has_fired);
         *pane
     }
 
@@ -86,6 +86,6 @@ impl Window {
     }
 
     pub(super) fn heap_bytes(&self) -> usize {
-        self.panes.len() * size_of::<(u64, Pane)>() + self.summary.0.samples.len() * size_of::<Nanos>()
+        self.panes.len() * size_of::<(u64, Pane)>() + self.summary.samples.len() * size_of::<Nanos>()
     }
 }

@@ -45,7 +45,7 @@ fn channel(job: Job<'_>, from: TaskId, to: TaskId, context: &SceneContext<'_>) -
     let pending = job.manager.checkpoints.pending().map(|checkpoint| checkpoint.id);
     let barrier =
         pending.filter(|id| *id == sender.barriers.checkpoint && !sender.barriers.is_aligning(config));
-    let before = barrier.map(|_| output.before_barrier.0.saturating_sub(input.processed));
+    let before = barrier.map(|_| output.before_barrier.saturating_sub(input.processed));
 
     channel.is_blocked = receiver.barriers.blocks(config, index);
     let overtaking = barrier.filter(|_| config.unaligned && before > Some(0));

@@ -1,6 +1,6 @@
 //! The panel that shows each task's progress in the latest checkpoint.
 
-use netsplit_sim::scene::{
+use netsplit_sim::scene::{BarSegment, 
     Bar, BoardKind, Chip, Counter, Fill, Header, Note, Panel, SceneContext, Tone, count, duration,
 };
 use netsplit_sim::text;
@@ -88,24 +88,24 @@ fn progress(
     checkpoint: &Checkpoint,
     id: TaskId,
     context: &SceneContext<'_>,
-) -> (Vec<(u64, Chip)>, Note) {
+) -> (Vec<BarSegment>, Note) {
     let (config, age) = (&job.manager.config, age(job, checkpoint, context));
     let node = config.node_of(id);
     if let Some((took, _)) = checkpoint.acks[slot_of(node)] {
-        return (vec![(took, Chip::default().fill(Fill::Faded))], Note::new(duration(took), Tone::Good));
+        return (vec![BarSegment { length: took, chip: Chip::default().fill(Fill::Faded) }], Note::new(duration(took), Tone::Good));
     }
-    let waited = |time: Nanos| (time, Chip::default().fill(Fill::Missing));
+    let waited = |time: Nanos| BarSegment { length: time, chip: Chip::default().fill(Fill::Missing) };
     match job.task(id).filter(|task| task.barriers.checkpoint == checkpoint.id) {
         _ if !checkpoint.is_pending() => {
             (vec![waited(age)], Note::new(text!("scene-flink-no-snapshot"), Tone::Bad))
         }
         None => (vec![waited(age)], text!("scene-flink-awaits-barrier").into()),
         Some(task) if task.barriers.is_aligning(config) => {
-            let time = context.status(node.0).elapsed.saturating_sub(task.barriers.first_arrival.0);
+            let time = context.status(node.0).elapsed.saturating_sub(*task.barriers.first_arrival);
             let aligning =
                 Chip::new(text!("scene-flink-aligning-for", time = duration(time))).hue(BARRIER_HUE);
-            (vec![waited(age.saturating_sub(time)), (time, aligning)], Note::default())
+            (vec![waited(age.saturating_sub(time)), BarSegment { length: time, chip: aligning }], Note::default())
         }
-        Some(_) => (vec![(age, Chip::default().fill(Fill::Pending))], text!("scene-flink-uploading").into()),
+        Some(_) => (vec![BarSegment { length: age, chip: Chip::default().fill(Fill::Pending) }], text!("scene-flink-uploading").into()),
     }
 }

@@ -1,6 +1,6 @@
 //! The panel that shows one counter's watermarks and windows.
 
-use netsplit_sim::scene::{
+use netsplit_sim::scene::{BarSegment, 
     Bar, BoardKind, Chip, EventTime, Fill, Header, Note, Panel, SceneContext, TimeWindow, Tone, count,
     duration,
 };
@@ -72,7 +72,7 @@ fn watermark(header: Header, counter: Option<&Counter>, index: usize) -> Bar {
             text!("scene-flink-watermark-at", time = time),
         ),
     };
-    Bar::new(header, vec![(input.watermark, Chip::default().fill(fill))]).note(text)
+    Bar::new(header, vec![BarSegment { length: input.watermark, chip: Chip::default().fill(fill) }]).note(text)
 }
 
 fn windows(config: &Config, state: &CounterState, watermark: Nanos) -> EventTime {
@@ -86,8 +86,8 @@ fn windows(config: &Config, state: &CounterState, watermark: Nanos) -> EventTime
     (time.label, time.watermark, time.from, time.size) =
         (text!("scene-flink-windows"), watermark, first * size, size);
     for start in (first..=last).map(|index| index * size) {
-        let kept = state.windows.get(&start).map(|window| &window.summary.0);
-        let summary = kept.or(state.discarded.0.get(&start));
+        let kept = state.windows.get(&start).map(|window| &*window.summary);
+        let summary = kept.or(state.discarded.get(&start));
         let (label, fill) = match kept {
             Some(_) if start + size > watermark => ("scene-flink-open", Fill::Tinted),
             Some(_) => ("scene-flink-fired", Fill::Tinted),

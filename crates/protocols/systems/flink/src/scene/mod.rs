@@ -79,7 +79,7 @@ fn describe_failover(
     [task_message_id, checkpoint_message_id]: [&'static str; 2],
     context: &SceneContext<'_>,
 ) -> Option<String> {
-    let (cause, at) = job.manager.last_failure.0?;
+    let (cause, at) = (*job.manager.last_failure)?;
     let age = context.status(JOB_MANAGER.0).elapsed.saturating_sub(at);
     let time = duration(context.now().saturating_sub(age));
     Some(match cause {

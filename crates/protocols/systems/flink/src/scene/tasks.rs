@@ -57,7 +57,7 @@ fn card(job: Job<'_>, id: TaskId, context: &SceneContext<'_>) -> StreamTask {
     let node = job.manager.config.node_of(id).0;
     let card = StreamTask::new(node, title(id));
     let Some(task) = job.task(id).filter(|_| context.is_running(node)) else { return card };
-    match task.meter.0.percentages(context.status(node).elapsed) {
+    match task.meter.percentages(context.status(node).elapsed) {
         [_, backpressured] if backpressured > BACKPRESSURE_THRESHOLD => {
             card.load(Note::new(text!("scene-flink-backpressured"), Tone::Warning)).percent(backpressured)
         }
@@ -93,7 +93,7 @@ fn running_state(job: Job<'_>, id: TaskId, task: &Task, now: Nanos) -> Note {
             Tone::Waiting,
         );
     }
-    match (job.manager.checkpoints.pending(), task.restored.0) {
+    match (job.manager.checkpoints.pending(), *task.restored) {
         (Some(pending), _) if pending.snapshot(slot_of(config.node_of(id))).is_some() => {
             Note::new(text!("scene-flink-snapshot-saved"), Tone::Good)
         }

@@ -70,7 +70,7 @@ fn aligns(config: &Config) -> bool {
 
 impl Barriers {
     pub(super) fn new(inputs: usize) -> Self {
-        Self { checkpoint: 0, arrived: vec![true; inputs], first_arrival: DisplayOnly(0), pending: None }
+        Self { checkpoint: 0, arrived: vec![true; inputs], first_arrival: DisplayOnly::new(0), pending: None }
     }
 
     fn have_all_arrived(&self) -> bool {
@@ -106,7 +106,7 @@ impl Task {
         let barriers = &mut self.barriers;
         let is_first = checkpoint > barriers.checkpoint;
         if is_first {
-            let (arrived, first_arrival) = (vec![false; self.inputs.len()], DisplayOnly(ctx.elapsed()));
+            let (arrived, first_arrival) = (vec![false; self.inputs.len()], DisplayOnly::new(ctx.elapsed()));
             *barriers = Barriers { checkpoint, arrived, first_arrival, pending: None };
         } else if checkpoint < barriers.checkpoint || barriers.arrived[input] {
             return;

@@ -47,10 +47,10 @@ impl TaskManager {
             attempt: 0,
             state: TaskState::NotDeployed,
             task: None,
-            previous_late_records: DisplayOnly(0),
+            previous_late_records: DisplayOnly::new(0),
             early_credits: Map::new(),
             heartbeat_timeout: None,
-            last_heartbeat: DisplayOnly(0),
+            last_heartbeat: DisplayOnly::new(0),
         }
     }
 
@@ -58,7 +58,7 @@ impl TaskManager {
     /// count, because it reads the later records again.
     pub(crate) fn late_records(&self) -> u64 {
         let counter = self.task.as_ref().and_then(|task| task.operator.as_counter());
-        counter.map_or(self.previous_late_records.0, |counter| counter.state.dropped)
+        counter.map_or(*self.previous_late_records, |counter| counter.state.dropped)
     }
 
     fn report(&self, kind: fn(Report) -> Message, ctx: &mut Context<'_>) {
@@ -71,7 +71,7 @@ impl TaskManager {
     }
 
     fn expect_heartbeat(&mut self, ctx: &mut Context<'_>) {
-        self.last_heartbeat.0 = ctx.elapsed();
+        *self.last_heartbeat = ctx.elapsed();
         let timeout = ctx.set_timer(self.config.heartbeat_timeout, Timer::HeartbeatTimeout);
         if let Some(previous) = self.heartbeat_timeout.replace(timeout) {
             ctx.cancel(previous);
@@ -127,7 +127,7 @@ impl TaskManager {
 
     /// Ends the task, if there is one, and closes its Kafka client.
     fn close_task(&mut self, ctx: &mut Context<'_>) {
-        self.previous_late_records.0 = self.late_records();
+        *self.previous_late_records = self.late_records();
         if let Some(task) = self.task.take().filter(|_| self.topics.is_some()) {
             kafka::call(task.attempt, Request::Close, ctx);
         }

@@ -94,8 +94,8 @@ impl Task {
             inputs,
             is_working: false,
             next_input: 0,
-            restored: DisplayOnly(restored.map(|(checkpoint, _)| (checkpoint, ctx.elapsed()))),
-            meter: DisplayOnly(Meter::new(ctx.elapsed())),
+            restored: DisplayOnly::new(restored.map(|(checkpoint, _)| (checkpoint, ctx.elapsed()))),
+            meter: DisplayOnly::new(Meter::new(ctx.elapsed())),
         }
     }
 
@@ -180,7 +180,7 @@ impl Task {
                 ctx.send(input.peer, Message::AddCredit { attempt: self.attempt, limit });
             }
         }
-        self.meter.0.record(activity, ctx.elapsed());
+        self.meter.record(activity, ctx.elapsed());
     }
 
     /// Handles one watermark or barrier, or else returns what the task does until the next event.

@@ -39,7 +39,7 @@ impl OutputChannel {
 
     /// Returns the buffers on the network, given how many the receiver has.
     pub(crate) fn in_transit(&self, received: u64) -> impl Iterator<Item = &Buffer> {
-        let recent = &self.recent.0;
+        let recent = &*self.recent;
         recent.iter().skip(recent.len().saturating_sub(self.sent.saturating_sub(received) as usize))
     }
 
@@ -143,7 +143,7 @@ impl Outputs {
                 channel.open.elements.push_back(Element::Barrier(checkpoint));
                 channel.close_buffer();
             }
-            channel.before_barrier.0 = channel.emitted;
+            *channel.before_barrier = channel.emitted;
             states.push(state);
         }
         states
@@ -164,14 +164,15 @@ impl Outputs {
     pub(super) fn send_buffers(&mut self, ctx: &mut Context<'_>) {
         for channel in &mut self.channels {
             while let Some(buffer) = channel.next_buffer() {
-                channel.recent.0.push_back(buffer.clone());
+                channel.recent.push_back(buffer.clone());
                 let (attempt, sequence) = (self.attempt, channel.sent);
                 ctx.send(channel.peer, Message::BufferResponse { attempt, sequence, buffer });
                 channel.sent += 1;
             }
             // A buffer whose credit has come back has certainly arrived.
             let unconfirmed = (channel.sent + u64::from(self.config.buffers)).saturating_sub(channel.limit);
-            channel.recent.0.drain(..channel.recent.0.len().saturating_sub(unconfirmed as usize));
+            let confirmed = channel.recent.len().saturating_sub(unconfirmed as usize);
+channel.recent.drain(..confirmed);
         }
         let needs_flush = |channel: &OutputChannel| !channel.is_flushed && !channel.open.elements.is_empty();
         if self.config.flush_on_timeout && !self.is_flush_scheduled && self.channels.iter().any(needs_flush) {

@@ -5,10 +5,10 @@ mod narration;
 mod settings;
 
 use netsplit_lab::Experiment;
-use netsplit_lab::present::frame::inspect_node;
+use netsplit_lab::present::frame::{TableRowFrame, FactFrame, inspect_node};
 use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::stage::{Options, Picture, describe_board};
-use netsplit_lab::teach::story::STAGE_SIZES;
+use netsplit_lab::teach::story::{StageSize, STAGE_SIZES};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_testkit::results::counter;
 use netsplit_testkit::{documents, results, seeds, stories};
@@ -55,13 +55,13 @@ fn assert_order(experiment: &Experiment, steps: &[(&str, &str)]) {
 
 fn store_fact(experiment: &Experiment, label: &str) -> String {
     let store = inspect_node(experiment, experiment.frame().nodes.len() as u32 - 1);
-    store.facts.into_iter().find(|(name, _)| name.contains(label)).expect("the store shows it").1
+    store.facts.into_iter().find(|FactFrame { label: name, .. }| name.contains(label)).expect("the store shows it").value
 }
 
 /// Returns the latest visible count for each page.
 fn latest_counts(experiment: &Experiment) -> Vec<u64> {
     let store = inspect_node(experiment, experiment.frame().nodes.len() as u32 - 1);
-    store.tables[0].1.iter().map(|(_, count, _)| count.parse().expect("a number")).collect()
+    store.tables[0].rows.iter().map(|TableRowFrame { value: count, .. }| count.parse().expect("a number")).collect()
 }
 
 fn story_and_fix(id: &str) -> [Experiment; 2] {
@@ -344,7 +344,7 @@ fn the_picture_fits_any_parallelism_and_screen() {
             for board in ["clocks", "logs", "dataflow"] {
                 let snapshot = stage_snapshot(&experiment, &experiment.frame(), Some(board), &[]);
                 // The last size is the workbench on a phone.
-                for (size, width, height) in STAGE_SIZES.into_iter().chain([("small", 390.0, 240.0)]) {
+                for StageSize { name: size, width, height } in STAGE_SIZES.into_iter().chain([StageSize { name: "small", width: 390.0, height: 240.0 }]) {
                     let picture = Picture::new(&snapshot, &Options::new(width, height));
                     assert_eq!(
                         picture.problems(),

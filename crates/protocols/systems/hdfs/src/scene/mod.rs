@@ -45,7 +45,7 @@ impl<'a> Cluster<'a> {
         let journals = self.nodes.iter().filter_map(|(_, node)| node.journal());
         let journaled = journals.map(|node| node.storage.journal.edits.len() as u64).max().unwrap_or(0);
         self.namenodes()
-            .map(|(_, node)| &node.committed_before_crash.0)
+            .map(|(_, node)| &*node.committed_before_crash)
             .filter(|(edits, _)| (self.namenode.applied + 1..=journaled).contains(edits))
             .max_by_key(|(edits, _)| *edits)
             .map_or((self.namenode.applied, &self.namenode.namespace), |(edits, space)| (*edits, &**space))

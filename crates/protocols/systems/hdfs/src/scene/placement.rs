@@ -1,7 +1,7 @@
 //! The board that shows where each block is stored.
 
 use netsplit_parts::names::format_key;
-use netsplit_sim::scene::{
+use netsplit_sim::scene::{ReplicaCount, CellIndex, 
     Arrow, Board, Chip, Column, Counter, Fill, Header, Note, Row, Scene, Table, Tone, count,
 };
 use netsplit_sim::small::Set;
@@ -70,7 +70,7 @@ pub(super) fn replica_chip(
 fn had_replica(cluster: &Cluster<'_>, node: u32, block_id: u64) -> bool {
     let (namenode, node) = (cluster.namenode, NodeId(node));
     namenode.holders.get(&block_id).is_some_and(|holders| holders.iter().any(|(holder, _)| *holder == node))
-        || namenode.former_replicas.0.get(&node).is_some_and(|ids| ids.contains(&block_id))
+        || namenode.former_replicas.get(&node).is_some_and(|ids| ids.contains(&block_id))
 }
 
 pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, blocks: &[StoredBlock]) {
@@ -100,10 +100,10 @@ fn table(cluster: &Cluster<'_>, blocks: &[StoredBlock]) -> Table {
         for datanode in cluster.datanodes() {
             cells[column_of(NodeId(datanode.0))].extend(replica_chip(cluster, stored, datanode));
         }
-        let replicas = (stored.live_replicas, cluster.plan.config.replication);
+        let replicas = ReplicaCount { live: stored.live_replicas, wanted: cluster.plan.config.replication };
         table.rows.push(Row::new(row_header(stored), cells).replicas(replicas));
         let hop = cluster.namenode.reconstructions.get(&stored.block.id).and_then(|copy| copy.current_hop());
-        let arrow = |(from, to)| Arrow::new((index, column_of(from)), (index, column_of(to))).hue(DATA_HUE);
+        let arrow = |(from, to)| Arrow::new(CellIndex { row: index, column: column_of(from) }, CellIndex { row: index, column: column_of(to) }).hue(DATA_HUE);
         table.arrows.extend(hop.map(arrow));
     }
     // Reserve rows in a large cluster, so that the layout stays the same while the first files are written.

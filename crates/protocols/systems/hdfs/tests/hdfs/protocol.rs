@@ -1,5 +1,6 @@
 //! The cost of a write, pipeline recovery, power failures, NameNode fencing, and random schedules.
 
+use netsplit_parts::record::NodeZone;
 use netsplit_parts::client::REQUESTS;
 use netsplit_parts::host::Hosted;
 use netsplit_parts::workload::{Arrivals, Workload};
@@ -21,7 +22,7 @@ const SYNC: Nanos = 2 * MILLISECOND;
 
 /// DataNodes with constant delays in two racks: the odd-numbered ones in one, and the even-numbered in the other.
 fn two_racks(nodes: u32) -> SetupBuilder {
-    let racks = (0..nodes).map(|index| (format!("n{}", index + 1), 1 + (index % 2) as u16));
+    let racks = (0..nodes).map(|index| NodeZone { node: format!("n{}", index + 1), zone: 1 + (index % 2) as u16 });
     SetupBuilder::new(&HDFS).no_service_time().sync_time(SYNC).constant_latency(HOP).nodes(nodes).zones(racks)
 }
 
@@ -39,12 +40,12 @@ fn summarize(
     sim.drain(&mut all);
     for Observation { time, node, kind, .. } in all {
         match kind {
-            ObservationKind::Invoke(operation, _) => began.push((node, operation.number, time)),
-            ObservationKind::Complete(number, outcome, _) => {
+            ObservationKind::Invoke { operation, .. } => began.push((node, operation.number, time)),
+            ObservationKind::Complete { number, outcome, .. } => {
                 let invocation = began.iter().find(|(client, other, _)| (*client, *other) == (node, number));
                 latencies.push((time - invocation.expect("begun").2, matches!(outcome, Outcome::Ok(_))));
             }
-            ObservationKind::Note(text, true) => notes.push(text.id),
+            ObservationKind::Note { text, is_notable: true } => notes.push(text.id),
             ObservationKind::Violation(violation) => violations.push(violation.invariant),
             _ => {}
         }
@@ -164,10 +165,10 @@ fn power_cut(hsync: bool) -> (usize, usize) {
     let (mut open, mut done) = (Vec::new(), Vec::new());
     for Observation { node, kind, .. } in all {
         match kind {
-            ObservationKind::Invoke(operation, _) if operation.function == Function::Write => {
+            ObservationKind::Invoke { operation, .. } if operation.function == Function::Write => {
                 open.push((node, operation))
             }
-            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
+            ObservationKind::Complete { number, outcome: Outcome::Ok(_), .. } => {
                 let invocation =
                     open.iter().find(|(client, operation)| (*client, operation.number) == (node, number));
                 done.extend(invocation.map(|(_, operation)| (operation.key, operation.value)));

@@ -10,7 +10,7 @@ mod markers;
 mod scanner;
 mod settings;
 
-use netsplit_parts::capabilities::script::WholeScript;
+use netsplit_parts::capabilities::script::{SessionStatement, WholeScript};
 use netsplit_sim::view::Text;
 use netsplit_sql::StatementKind::{
     self, AddConstraint, Begin, Commit, CreateTable, DropTable, Insert, Rollback, Set, Show, Truncate,
@@ -325,7 +325,7 @@ fn add_statements(
             }
             is_open[session] =
                 *kind == Some(Begin) || (is_open[session] && !matches!(kind, Some(Commit | Rollback)));
-            script.statements.push((format!("s{}", session + 1), piece.text.clone()));
+            script.statements.push(SessionStatement { session: format!("s{}", session + 1), text: piece.text.clone() });
         }
     }
     guessed.dedup_by_key(|(_, line)| *line);

@@ -1,6 +1,6 @@
 //! Chooses the product and the isolation level for a pasted script.
 
-use netsplit_parts::capabilities::script::WholeScript;
+use netsplit_parts::capabilities::script::{SessionStatement, WholeScript};
 use netsplit_sim::view::Text;
 use netsplit_sql::StatementKind::{Begin, Commit, Rollback, Select, Set, Show, Sleep};
 use netsplit_sql::{Database, Level, Product, Statement, tokenize};
@@ -38,7 +38,7 @@ const DIALECTS: [Dialect; 2] = [
 /// Adds the settings to a script that has its statements.
 pub(super) fn choose(script: &mut WholeScript, scanned: &Scanner) {
     let (product, id) = dialect(scanned).unzip();
-    let names_level = |(_, text): &(_, String)| Statement::parse(text).is_ok_and(|it| it.level().is_some());
+    let names_level = |statement: &SessionStatement| Statement::parse(&statement.text).is_ok_and(|it| it.level().is_some());
     let is_named = script.statements.iter().any(names_level);
     let products = DIALECTS.iter().map(|it| it.product).filter(|it| product.is_none_or(|own| own == *it));
     // The guarantees follow the setting, so it should be the weakest level that is in use. `None` is the least.
@@ -95,7 +95,7 @@ fn weakest_level(product: Product, script: &WholeScript) -> Option<Level> {
 /// The engine knows how far each `SET` reaches, so each session runs on it alone, with a stand-in for each query.
 fn query_levels(product: Product, setting: Level, script: &WholeScript) -> Vec<(Level, bool)> {
     let (mut databases, mut levels) = (netsplit_sim::small::Map::new(), Vec::new());
-    for (node, text) in &script.statements {
+    for SessionStatement { session: node, text } in &script.statements {
         let database =
             databases.get_or_insert_with(node, || Database::restore(product, setting, &default_data()));
         let is_locking = |(_, token)| is_among(token, "for lock");

@@ -83,13 +83,13 @@ fn totals(server: &Server, measure: &Measure, context: &SceneContext<'_>) -> Vec
         (terms.committed_total, committed_versions(database), Tone::Bad)
     };
     let (total, figure) = measure.total(database, rows);
-    let is_fine = terms.rule.map_or(server.findings.0.anomalies.is_empty(), |(_, least)| total >= least);
+    let is_fine = terms.rule.map_or(server.findings.anomalies.is_empty(), |(_, least)| total >= least);
     let outcome = Counter::new(text!(label), figure).tone(if is_fine { Tone::Normal } else { alarm });
     vec![seen_by(0), seen_by(1), outcome]
 }
 
 fn conflicts(server: &Server) -> Vec<Counter> {
-    let findings = &server.findings.0;
+    let findings = &*server.findings;
     let blocked = waits(&server.database).iter().flatten().count() as u64;
     vec![
         Counter::problem(text!("scene-isolation-blocked"), blocked, Tone::Waiting),

@@ -1,6 +1,6 @@
 //! The graph that explains the present: who waits for whom, or else which transaction must come first.
 
-use netsplit_sim::scene::transactions::DependencyGraph;
+use netsplit_sim::scene::transactions::{DependencyEdge, DependencyGraph};
 use netsplit_sim::scene::{Chip, Note, Tone};
 use netsplit_sim::text;
 use netsplit_sim::view::Text;
@@ -15,7 +15,7 @@ use crate::server::Server;
 use crate::session::{HUES, NAMES};
 
 pub(super) fn build(server: &Server) -> DependencyGraph {
-    let (findings, waits) = (&server.findings.0, waits(&server.database));
+    let (findings, waits) = (&*server.findings, waits(&server.database));
     let outlook = &findings.outlook;
     let is_looming = outlook.anomaly.as_ref().is_some_and(|anomaly| !findings.has_reported(anomaly));
     let rolled_back = |id, session: usize| Note::new(text!(id, session = NAMES[session]), Tone::Warning);
@@ -56,7 +56,7 @@ fn dependencies(evidence: &Evidence) -> DependencyGraph {
         };
         let label =
             Text::new(id).with("first", evidence.name(edge.from)).with("second", evidence.name(edge.to));
-        (evidence.index(edge.from), evidence.index(edge.to), localize(&row.add_to(label)))
+        DependencyEdge { from: evidence.index(edge.from), to: evidence.index(edge.to), label: localize(&row.add_to(label)) }
     };
     let mut graph = DependencyGraph::default();
     (graph.title, graph.subtitle) =
@@ -89,7 +89,7 @@ fn waits_for(waits: &Waits, title: String, label: &dyn Fn(SessionId, Wait) -> Te
     let sessions: Vec<usize> = (0..MAX_SESSIONS).filter(is_involved).collect();
     let index = |session| sessions.iter().take_while(|other| **other != session).count();
     let edge = |session: &usize| {
-        waits[*session].map(|wait| (index(*session), index(wait.blocker), localize(&label(*session, wait))))
+        waits[*session].map(|wait| DependencyEdge { from: index(*session), to: index(wait.blocker), label: localize(&label(*session, wait)) })
     };
     DependencyGraph {
         title,

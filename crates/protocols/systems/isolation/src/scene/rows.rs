@@ -1,6 +1,6 @@
 //! The versions of each row, and the sessions that see them.
 
-use netsplit_sim::scene::transactions::{VersionRow, VersionTable};
+use netsplit_sim::scene::transactions::{RowVersion, VersionRow, VersionTable};
 use netsplit_sim::scene::{Chip, Fill, Header};
 use netsplit_sim::{small, text};
 use netsplit_sql::{
@@ -134,7 +134,7 @@ impl<'a> Source<'a> {
         for (index, readers) in chain(database, versions, &self.views) {
             let version = &database.versions()[index];
             let label = equations(index, &|it| card_columns.contains(it));
-            row.versions.push((card(database, version, label), tag(database, version, &readers)));
+            row.versions.push(RowVersion { value: card(database, version, label), tag: tag(database, version, &readers) });
             if definition.is_example() {
                 row.meanings.push(self.terms.name(version.value));
             }

@@ -25,7 +25,7 @@ pub(super) fn list<'a>(sessions: &[&'a Session], context: &SceneContext<'_>) -> 
     let (mut statements, mut matched) = (Vec::new(), [0; MAX_SESSIONS]);
     for (at, action) in scheduled.chain(upcoming).filter(|(_, action)| action.id == script::STATEMENT) {
         let line_of = |session: &'a Session| {
-            session.transcript.0.get(matched[session.id]).filter(|line| line.submitted_at == at)
+            session.transcript.get(matched[session.id]).filter(|line| line.submitted_at == at)
         };
         // An action without a node goes to the first session that is running.
         let mut candidates =

@@ -139,7 +139,7 @@ fn release_remark(
     past: &[Statement<'_>],
     server: &Server,
 ) -> Option<String> {
-    Some(match server.findings.0.release_of(session, line.request?)? {
+    Some(match server.findings.release_of(session, line.request?)? {
         Release::Disconnect(other) => text!("scene-isolation-waited-for-rollback", session = NAMES[other]),
         Release::Request(other, request) => {
             let is_cause = |it: &Statement<'_>| {

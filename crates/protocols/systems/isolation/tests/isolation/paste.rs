@@ -1,7 +1,8 @@
 //! Scripts as people write them, and the checks of a script's names.
 
+use netsplit_parts::capabilities::script::SessionStatement;
 use netsplit_lab::Experiment;
-use netsplit_lab::run::script::{ScriptFormat, scenario_for};
+use netsplit_lab::run::script::{ScriptScenario, ScriptFormat, scenario_for};
 use netsplit_lab::scenario::Scenario;
 
 const SETUP: &str =
@@ -14,7 +15,7 @@ fn format(scenario: &Scenario) -> ScriptFormat {
 /// Returns the statements as in `A BEGIN; B COMMIT`, and the remarks other than the one on the default level.
 #[track_caller]
 fn read(text: &str) -> (String, String) {
-    let (scenario, remarks) = scenario_for(text).unwrap_or_else(|reason| panic!("{reason}\n{text}"));
+    let ScriptScenario { scenario, remarks } = scenario_for(text).unwrap_or_else(|reason| panic!("{reason}\n{text}"));
     Experiment::open(&scenario).expect("a valid scenario");
     let statements = format(&scenario).statements(&scenario).into_iter();
     let statements =
@@ -131,7 +132,7 @@ fn transcripts_lose_their_prompts_and_output() {
 fn quoted_text_survives() {
     let update = "UPDATE pots SET tea = 'a;  b -- T2\nT2: it''s\n```\n# c'";
     assert_eq!(read(&format!("{SETUP}-- T1\n{update};\nCOMMIT;")).0, format!("A {update}; A COMMIT"));
-    let scenario = scenario_for(SETUP).expect("a setup").0;
+    let scenario = scenario_for(SETUP).expect("a setup").scenario;
     let split = |text| format(&scenario).script.split(text);
     assert_eq!(split(update), [update]);
     assert_eq!(split("BEGIN\nSELECT * FROM t\n\nCOMMIT"), ["BEGIN", "SELECT * FROM t", "COMMIT"]);
@@ -189,14 +190,14 @@ fn what_could_change_a_wait_is_refused() {
 
 #[test]
 fn a_setup_refuses_what_it_would_lose() {
-    let format = format(&scenario_for(SETUP).expect("a setup").0);
+    let format = format(&scenario_for(SETUP).expect("a setup").scenario);
     assert!(format.check("set_rows", "(1, NULL)").is_err());
     assert!(format.check("setup", "SET autocommit = 0").is_err_and(|it| it.contains("each session")));
 }
 
 #[test]
 fn the_examples_use_the_setups_table() {
-    let scenario = scenario_for(SETUP).expect("a setup").0;
+    let scenario = scenario_for(SETUP).expect("a setup").scenario;
     let examples = format(&scenario).script.examples_for(SETUP).join(";\n");
     assert!(examples.contains("UPDATE pots SET tea"), "{examples}");
     read(&format!("{SETUP}{examples}"));
@@ -316,8 +317,8 @@ fn headings_and_results_need_no_prompt() {
 #[test]
 fn a_search_leaves_indexes_and_the_rows_after_them_in_place() {
     let texts = ["CREATE TABLE a (b int)", "CREATE INDEX i ON a (b)", "INSERT INTO a VALUES (1)", "BEGIN"];
-    let scenario = scenario_for(SETUP).expect("a setup").0;
-    assert_eq!(format(&scenario).script.preamble_length(&texts.map(|text| ("s1", text))), 3);
+    let scenario = scenario_for(SETUP).expect("a setup").scenario;
+    assert_eq!(format(&scenario).script.preamble_length(&texts.map(|text| SessionStatement { session: "s1".to_owned(), text: text.to_owned() })), 3);
 }
 
 #[test]
@@ -351,7 +352,7 @@ fn a_heading_may_start_with_a_word_of_sql() {
 #[test]
 fn the_level_setting_follows_the_script() {
     let level_after = |text: &str| {
-        let mut scenario = scenario_for(SETUP).expect("a setup").0;
+        let mut scenario = scenario_for(SETUP).expect("a setup").scenario;
         scenario.system.params.insert("level".to_owned(), "read_uncommitted".into());
         format(&scenario).read_whole(&mut scenario, text).expect("a valid script");
         scenario.system.params["level"].as_str().expect("a name").to_owned()

@@ -188,7 +188,7 @@ impl Role<Member> for Connector {
         };
         let mut view = NodeView::new(Body::Client, role);
         if detail != Detail::Dot {
-            view.items.push(Item::Fact("kafka-connector-records", self.records.to_string()));
+            view.items.push(Item::fact("kafka-connector-records", self.records.to_string()));
         }
         view
     }

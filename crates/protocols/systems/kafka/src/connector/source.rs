@@ -73,7 +73,7 @@ impl Cursor {
         for batch in &batches {
             // The model's records have no timestamp. The host knows when each one was created.
             let record = Record { offset: batch.base, key: batch.key, time: 0, token: batch.value };
-            ctx.signal_host(Response::Record(self.partition, record).encode(self.client));
+            ctx.signal_host(Response::Record { partition: self.partition, record }.encode(self.client));
         }
         let fetched = Response::Fetched { partition: self.partition, next: self.offset, end: response.high };
         ctx.signal_host(fetched.encode(self.client));

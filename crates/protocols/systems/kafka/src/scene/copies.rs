@@ -70,7 +70,7 @@ impl<'a> Snapshot<'a> {
         let log = self.cluster.log(0)?;
         let missing = |epoch: &u32| {
             let producers = self.cluster.nodes.iter().filter_map(|(_, member)| member.producer());
-            let acknowledged: u64 = producers.filter_map(|it| it.acknowledged_by_epoch.0.get(epoch)).sum();
+            let acknowledged: u64 = producers.filter_map(|it| it.acknowledged_by_epoch.get(epoch)).sum();
             let start = epoch.checked_sub(1).map_or(0, |previous| log.end_of_epoch(previous).1);
             acknowledged.saturating_sub(log.end_of_epoch(*epoch).1 - start)
         };

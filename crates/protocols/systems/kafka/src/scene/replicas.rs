@@ -86,16 +86,16 @@ fn replica_row(snapshot: &Snapshot<'_>, broker: &Broker, partition: u32, noticea
     push_records(&mut row, replica, committed, shared);
     if shared < end {
         row.note = Note::new(text!("scene-kafka-diverged"), Tone::Warning);
-    } else if replica.history.0.truncated >= MIN_NOTICEABLE {
+    } else if replica.history.truncated >= MIN_NOTICEABLE {
         row.note =
-            Note::new(text!("scene-kafka-truncated", count = count(replica.history.0.truncated)), Tone::Bad);
+            Note::new(text!("scene-kafka-truncated", count = count(replica.history.truncated)), Tone::Bad);
     }
     row
 }
 
 /// Adds a replica's records, colored by leader epoch. Those from `shared` on are not in the leader's log.
 fn push_records(row: &mut Track, replica: &Replica, committed: u64, shared: u64) {
-    let (log, flushed) = (&replica.log, replica.history.0.flushed);
+    let (log, flushed) = (&replica.log, replica.history.flushed);
     let mut from = 0;
     while let Some(epoch) = log.epoch_at(from) {
         let cuts = [log.end_of_epoch(epoch).1, committed, flushed, shared];
@@ -126,7 +126,7 @@ fn page_cache(snapshot: &Snapshot<'_>, partition: u32) -> Option<Bracket> {
         return None;
     }
     let replicas = snapshot.cluster.brokers().filter_map(|broker| broker.replicas.get(&partition));
-    let flushed = replicas.map(|replica| replica.history.0.flushed).max()?;
+    let flushed = replicas.map(|replica| replica.history.flushed).max()?;
     Some(Bracket::new(
         "page-cache",
         flushed,

@@ -102,7 +102,7 @@ impl ApiServer {
 
     /// Returns when a list of endpoints was last correct, unless that was before the API server restarted.
     pub(crate) fn replaced_at(&self, endpoints: &[Endpoint]) -> Option<Nanos> {
-        self.endpoints_replaced_at.0.get(&endpoints_digest(endpoints)).copied()
+        self.endpoints_replaced_at.get(&endpoints_digest(endpoints)).copied()
     }
 
     /// Returns the member of etcd that it currently uses.
@@ -111,7 +111,7 @@ impl ApiServer {
     }
 
     fn watch_etcd(&self, ctx: &mut Context<'_>) {
-        let watch = SessionMessage::Watch(self.failovers, None, self.cache.revision + 1);
+        let watch = SessionMessage::Watch { watch: self.failovers, key: None, start_revision: self.cache.revision + 1 };
         send(self.etcd_member(), Message::Etcd(EtcdMessage(Etcd::Session(watch))), ctx);
     }
 
@@ -175,7 +175,7 @@ impl ApiServer {
     }
 
     fn apply_events(&mut self, talk: SessionMessage, ctx: &mut Context<'_>) {
-        let SessionMessage::WatchEvents(_, after, until, events) = talk else { return };
+        let SessionMessage::WatchEvents { after, through: until, events, .. } = talk else { return };
         let known = self.cache.revision;
         if after > known || until <= known {
             return;
@@ -197,7 +197,7 @@ impl ApiServer {
             if self.is_ready
                 && let Some(Object::Service(old)) = &old
             {
-                self.endpoints_replaced_at.0.insert(endpoints_digest(&old.endpoints), ctx.elapsed());
+                self.endpoints_replaced_at.insert(endpoints_digest(&old.endpoints), ctx.elapsed());
             }
             self.latest_changes.push(Transition { old, new: change.object });
         }
@@ -257,7 +257,7 @@ impl Component for ApiServer {
     fn heap_bytes(&self) -> usize {
         self.cache.heap_bytes()
             + self.stored.len() * size_of::<(Key, Stored)>()
-            + self.endpoints_replaced_at.0.len() * size_of::<(u64, Nanos)>()
+            + self.endpoints_replaced_at.len() * size_of::<(u64, Nanos)>()
             + self.pending.len() * size_of::<(RequestId, PendingWrite)>()
             + self.watchers.len() * size_of::<(NodeId, watchers::Watcher)>()
     }

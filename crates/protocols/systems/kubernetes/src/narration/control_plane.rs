@@ -1,7 +1,7 @@
 //! The waits of etcd, the API server, the controllers and the scheduler.
 
 use netsplit_parts::etcd::narration::is_lack_of_majority;
-use netsplit_parts::narration::{Reason, ReasonKind};
+use netsplit_parts::narration::{QuorumTally, Reason, ReasonKind};
 use netsplit_sim::NodeId;
 use netsplit_sim::view::Text;
 
@@ -75,7 +75,7 @@ impl Cluster<'_> {
     /// Restates a wait of etcd. None of them delays a user's request.
     fn as_seen_by_users(&self, wait: &Reason) -> Reason {
         if is_lack_of_majority(wait)
-            && let Some((have, need)) = wait.tally
+            && let Some(QuorumTally { received: have, needed: need }) = wait.tally
         {
             let frozen = Text::new("why-kubernetes-no-etcd").with("members", self.config.etcd_members);
             return Reason::degrading(frozen).tally(have, need).awaiting(wait.awaited.iter().copied());

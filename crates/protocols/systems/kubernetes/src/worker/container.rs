@@ -6,6 +6,7 @@
 use std::sync::Arc;
 
 use netsplit_parts::host::Envelope;
+use netsplit_sim::telemetry::EndpointNames;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
@@ -155,7 +156,7 @@ impl Container {
     }
 
     fn expose_metrics(&self, ctx: &mut Context<'_>) {
-        ctx.expose(self.run.pod, || (self.pod.workload_name().to_owned(), self.pod.meta.name.to_string()));
+        ctx.expose(self.run.pod, || EndpointNames { job: self.pod.workload_name().to_owned(), instance: self.pod.meta.name.to_string() });
     }
 
     fn start(&mut self, ctx: &mut Context<'_>) {

@@ -224,7 +224,7 @@ impl Component for Worker {
     }
 
     fn notified(&mut self, notice: Notice) {
-        if let Notice::CpuUsed(pod, time) = notice
+        if let Notice::CpuUsed { container: pod, time } = notice
             && let Some(container) = self.containers.get_mut(&pod)
         {
             container.requests.cpu_time += time;

@@ -108,7 +108,7 @@ impl Service<'_> {
     }
 
     fn expiry(&self, leader: u32, lock: &Lock, holder: u32) -> Reason {
-        let elapsed = self.context.since(leader, lock.expiry_started.0);
+        let elapsed = self.context.since(leader, *lock.expiry_started);
         if elapsed >= self.config.ttl {
             return Reason::blocking(Text::new("why-leases-expired")).by([leader]).awaiting([holder]);
         }

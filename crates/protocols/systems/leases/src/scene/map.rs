@@ -59,7 +59,7 @@ fn recent_late_request<'a>(cluster: &Cluster<'a>) -> Option<&'a LateRequest> {
     let is_recent = |late: &&LateRequest| {
         cluster.context.now() < cluster.context.true_time(node, late.at) + LATE_REQUEST_SHOWN_FOR
     };
-    store.recent.0.late.as_ref().filter(is_recent)
+    store.recent.late.as_ref().filter(is_recent)
 }
 
 fn worker_state(cluster: &Cluster<'_>, node: u32, worker: &Worker) -> Note {
@@ -76,7 +76,7 @@ fn worker_state(cluster: &Cluster<'_>, node: u32, worker: &Worker) -> Note {
 fn store_state(cluster: &Cluster<'_>) -> Note {
     let store = cluster.store.1;
     let value = summary(&store.state.document, 1);
-    if store.recent.0.versions.last().is_some_and(|version| version.is_stale) {
+    if store.recent.versions.last().is_some_and(|version| version.is_stale) {
         Note::new(text!("scene-leases-stale-value", value = value), Tone::Bad)
     } else if value.is_empty() {
         text!("scene-leases-empty").into()
@@ -104,7 +104,7 @@ fn flow_to_store(cluster: &Cluster<'_>, node: u32, worker: &Worker) -> Option<Fl
 /// Describes a client's last read, if it returned a value with which a former holder overwrote a newer one.
 fn lost_update(cluster: &Cluster<'_>, client: &Client) -> Option<Note> {
     let (operation, Outcome::Ok(Some(read))) = client.latest_result()? else { return None };
-    let events = &cluster.store.1.recent.0;
+    let events = &*cluster.store.1.recent;
     let stale = events.versions.last().filter(|version| version.is_stale)?;
     let lost = *events.late.as_ref()?.overwritten.as_ref()?.values.get(&operation.key)?;
     let is_stale = stale.document.values.get(&operation.key) == Some(&read) && read != lost;

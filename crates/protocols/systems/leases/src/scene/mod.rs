@@ -65,7 +65,7 @@ fn grants(nodes: &[(usize, &Node)], context: &SceneContext<'_>) -> Vec<Grant> {
         let [from, until] = [grant.from, grant.until].map(|elapsed| context.true_time(node, elapsed));
         Grant { from, until, ..*grant }
     };
-    lock.grants.0.0.iter().map(convert).collect()
+    lock.grants.0.iter().map(convert).collect()
 }
 
 fn counters(cluster: &Cluster<'_>) -> Vec<Counter> {

@@ -1,7 +1,7 @@
 //! The board: each worker's leases over time, and below them what the store held.
 
 use netsplit_sim::fault::{Entry, FaultKind, Selector};
-use netsplit_sim::scene::{
+use netsplit_sim::scene::{TransferRows, 
     Board, Bracket, Fill, Header, Marker, Note, Span, Tone, Track, Tracks, Transfer, duration,
 };
 use netsplit_sim::text;
@@ -26,7 +26,7 @@ pub(super) fn board(cluster: &Cluster<'_>) -> Board {
         .axis(text!("scene-leases-time"));
     board.rows = cluster.workers.iter().map(|(node, worker)| worker_row(cluster, *node, worker)).collect();
     board.rows.push(store_row(cluster));
-    if let Some(late) = &cluster.store.1.recent.0.late {
+    if let Some(late) = &cluster.store.1.recent.late {
         add_late_request(&mut board, cluster, late);
     }
     board.brackets.extend(last_pause(cluster));
@@ -56,7 +56,7 @@ fn worker_row(cluster: &Cluster<'_>, node: u32, worker: &Worker) -> Track {
 
 /// The time until which a worker has believed that it holds this lease, or 0 if that is not known.
 fn claimed_until(cluster: &Cluster<'_>, worker: &Worker, grant: &Grant) -> Nanos {
-    match worker.given_up.0 {
+    match *worker.given_up {
         _ if worker.token == Some(grant.token) => cluster.context.now(),
         Some((token, at)) if token == grant.token => cluster.context.true_time(grant.holder.0, at),
         _ => 0,
@@ -65,7 +65,7 @@ fn claimed_until(cluster: &Cluster<'_>, worker: &Worker, grant: &Grant) -> Nanos
 
 fn store_row(cluster: &Cluster<'_>) -> Track {
     let (node, store) = cluster.store;
-    let versions = &store.recent.0.versions;
+    let versions = &store.recent.versions;
     let starts = || versions.iter().map(|version| cluster.context.true_time(node, version.from));
     let ends = starts().skip(1).chain([cluster.context.now()]);
     let bars = versions.iter().zip(starts().zip(ends)).map(|(version, (from, to))| {
@@ -96,7 +96,7 @@ fn add_late_request(board: &mut Tracks, cluster: &Cluster<'_>, late: &LateReques
         )),
     };
     board.rows.push(Track::new(Header::new(text!("scene-leases-late-writes"))).with(point));
-    board.transfers.push(Transfer::new((late.worker.index(), last), at, at + 1).hue(hue(late.token)));
+    board.transfers.push(Transfer::new(TransferRows { source: late.worker.index(), target: last }, at, at + 1).hue(hue(late.token)));
 }
 
 /// The last time that a worker was paused.

@@ -17,7 +17,7 @@ use super::{cluster, cluster_with};
 use netsplit_parts::build_on_demand;
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Cap, Invariant, LOAD_BALANCING, Setup, Start, Uses};
+use netsplit_parts::record::{ServerCount, Algorithm, Cap, Invariant, LOAD_BALANCING, Setup, Start, Uses};
 
 // Indexes into `BASE.roles`.
 pub(super) const BALANCER: u8 = 0;
@@ -41,9 +41,9 @@ pub(crate) fn build_with_idle_reports(setup: &Setup, rule: Make) -> Box<dyn Simu
 /// What all algorithms here have in common.
 pub(crate) const BASE: Algorithm = Algorithm {
     pattern: LOAD_BALANCING,
-    message_prefix: "load_balancing",
+    message_prefix: Some("load_balancing"),
     semantics: 8,
-    nodes: (1, 10_000, 4),
+    nodes: ServerCount { min: 1, max: 10_000, default: 4 },
     spares: 4,
     params: &with::<SHARED>(&[]),
     presets: PRESETS,
@@ -59,7 +59,7 @@ pub(crate) const BASE: Algorithm = Algorithm {
     messages: MESSAGES,
     layout: Layout::Tiers,
     series: Measured::SERIES,
-    lanes: &[("ejected", "")],
+    lanes: &["ejected"],
     actions: &[ActionKind::on_system("add_node"), ActionKind::on_roles("decommission", &["backend"])],
     uses: |_| Uses { keys: false, ..Uses::WORK },
     // The load is 80% of the default backends' capacity, so queues visibly grow and shrink. The workbench starts at 50%,

@@ -12,7 +12,7 @@ use netsplit_sim::time::Nanos;
 
 use super::params::Check;
 use netsplit_parts::client::{Answer, ClientMessage, Request};
-use netsplit_parts::declare::{concat_kinds, message_kind};
+use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::messages;
 
@@ -59,7 +59,7 @@ messages! {
         /// A backend joins (true) or wants no more requests (false), with its incarnation.
         Register(bool, u32): Gossip Hexagon,
         /// A health check: its number, its kind, and the draw for the work that a deep check costs.
-        Probe(u64, Check, u64): Append HollowSquare,
+        Probe(u64, Check, u64): Append HollowSquare (heartbeat),
         /// The result of the health check with this number.
         ProbeResponse(u64, bool): Append TickSquare "Probe answer",
         /// Reports that a backend is idle.
@@ -71,8 +71,8 @@ messages! {
 
 /// The kinds of message between clients and balancers. Clients and servers share `client::CANCEL_KIND`.
 const REQUESTS: &[MessageKind] = &[
-    message_kind("Request", Role::Client, Shape::Circle),
-    message_kind("Reply", Role::Client, Shape::HollowCircle),
+    MessageKind::new("Request", Role::Client, Shape::Circle),
+    MessageKind::new("Reply", Role::Client, Shape::HollowCircle),
 ];
 
 pub(crate) const MESSAGES: &[MessageKind] =
@@ -84,9 +84,9 @@ impl Message for Hop {
     }
     fn exchange(&self) -> Option<Exchange> {
         match self {
-            Self::Forward(work) => Some(Exchange::Request(work.ticket)),
-            Self::Response(ticket, Some(THROTTLED)) => Some(Exchange::Response(*ticket, 429)),
-            Self::Response(ticket, Some(answer)) => Some(Exchange::Response(*ticket, answer.status())),
+            Self::Forward(work) => Some(Exchange::Request { request: work.ticket }),
+            Self::Response(ticket, Some(THROTTLED)) => Some(Exchange::Response { request: *ticket, status: 429 }),
+            Self::Response(ticket, Some(answer)) => Some(Exchange::Response { request: *ticket, status: answer.status() }),
             _ => None,
         }
     }

@@ -19,7 +19,7 @@ mod watch;
 
 use std::sync::Arc;
 
-use netsplit_sim::core::NodeMeta;
+use netsplit_sim::core::{KeepaliveTimeout, NodeMeta};
 use netsplit_sim::draw;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{Cluster, NodeId};
@@ -156,7 +156,7 @@ fn worker(setup: &Setup, name: String, role: u8, config: BackendConfig) -> (Node
     meta.cores = if config.sharing() { config.settings.workers } else { 0 };
     meta.absent = config.registers;
     if config.database.is_some() {
-        meta.keepalive_timeouts.push((declare::DATABASE, DATABASE_KEEPALIVE));
+        meta.keepalive_timeouts.push(KeepaliveTimeout { peer_role: declare::DATABASE, timeout: DATABASE_KEEPALIVE });
     }
     (meta, Tier::Backend(Backend::new(Arc::new(config))))
 }

@@ -126,7 +126,7 @@ parameters! {
         database_service: Distribution = distribution(DefaultDistribution::Exponential(10 * MILLISECOND), HOUR).in_group("tiers"),
         database_workers: u32 = count(4, 1, 10_000).in_group("tiers"),
         /// The planted bug. The last two variants of `PlantedBug` can be set only by tests.
-        broken: PlantedBug = choice(&[("none", ""), ("left_out_chosen", ""), ("leak", "")]).in_group("broken"),
+        broken: PlantedBug = choice(&["none", "left_out_chosen", "leak"]).in_group("broken"),
     }
 }
 

@@ -19,6 +19,7 @@ use super::message::{Hop, Wire};
 use super::params::Check;
 use super::tier::{Tier, TierTimer};
 use super::view;
+use netsplit_parts::maglev::WeightedBackend;
 use netsplit_parts::client::ClientMessage;
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
@@ -88,12 +89,12 @@ impl Router {
         let before: Vec<Option<u32>> = self.config.flows.iter().map(|flow| self.balancer(*flow)).collect();
         self.live = live;
         if self.config.maglev {
-            let all: Vec<(u32, u64)> = self.live.iter().map(|index| (*index, 1)).collect();
+            let all: Vec<_> = self.live.iter().map(|index| WeightedBackend { number: *index, weight: 1 }).collect();
             self.table = Arc::new(maglev::table(&all, |index| format!("lb{}", index + 1), MAGLEV_TABLE_SIZE));
         }
         let after = self.config.flows.iter().map(|flow| self.balancer(*flow));
         self.moved += before.iter().zip(after).filter(|(a, b)| a.is_some() && *a != b).count() as u64;
-        self.previous_balancers.0 = before.into();
+        *self.previous_balancers = before.into();
         true
     }
 
@@ -129,7 +130,7 @@ impl Role<Tier> for Router {
             Envelope::Client(message) => {
                 let client = match message {
                     ClientMessage::Request(request) => request.client,
-                    ClientMessage::Cancel(client, ..) => client,
+                    ClientMessage::Cancel { client, .. } => client,
                     ClientMessage::Reply(_) => return,
                 };
                 let flow = client.0.checked_sub(self.config.first_client);

@@ -1,7 +1,7 @@
 //! A server of this pattern is a balancer, a backend, a router or the database.
 
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{ClusterView, localized};
+use netsplit_sim::view::{LaneBand, ClusterView, localized};
 
 use super::backend::{Backend, BackendTimer};
 use super::balancer::{Balancer, BalancerTimer, view};
@@ -46,7 +46,7 @@ impl Overview for Tier {
         let mut overview = view::overview(&balancers, done, clients);
         for (number, _) in (1u32..).zip(backends).filter(|(_, backend)| backend.failing) {
             let label = localized("phrase-lb-failing", &[("node", &format!("b{number}"))]);
-            overview.bands.push((FAILURE_LANE, label, number));
+            overview.bands.push(LaneBand { lane: FAILURE_LANE, label, hue: number });
         }
         overview
     }

@@ -30,7 +30,7 @@ fn run(sim: &mut dyn Simulation, until: Nanos) -> Vec<Observation> {
 
 fn invocations(observations: &[Observation]) -> Vec<(NodeId, Operation, Nanos)> {
     let invoked = observations.iter().filter_map(|observation| match observation.kind {
-        ObservationKind::Invoke(operation, intended) => Some((observation.node, operation, intended)),
+        ObservationKind::Invoke { operation, due: intended } => Some((observation.node, operation, intended)),
         _ => None,
     });
     invoked.collect()
@@ -50,8 +50,8 @@ impl Outcomes {
             observations.iter().filter(|observation| observation.time >= from && observation.time < to)
         {
             match observation.kind {
-                ObservationKind::Complete(_, Outcome::Ok(_), _) => outcomes.ok += 1,
-                ObservationKind::Complete(_, Outcome::Fail(cause) | Outcome::Unknown(cause), _) => {
+                ObservationKind::Complete { outcome: Outcome::Ok(_), .. } => outcomes.ok += 1,
+                ObservationKind::Complete { outcome: Outcome::Fail(cause) | Outcome::Unknown(cause), .. } => {
                     *outcomes.failed.entry(cause).or_default() += 1;
                 }
                 _ => {}
@@ -156,13 +156,13 @@ fn every_operation_ends_once_or_is_open() {
         let mut names: BTreeMap<(u32, u64), u32> = BTreeMap::new();
         for observation in &observations {
             match observation.kind {
-                ObservationKind::Invoke(operation, intended) => {
+                ObservationKind::Invoke { operation, due: intended } => {
                     assert_eq!(operation.function, Function::Call);
                     assert!(intended <= observation.time);
                     assert!(open.insert((observation.node.0, operation.number), observation.time).is_none());
                     *names.entry((observation.node.0, operation.number)).or_default() += 1;
                 }
-                ObservationKind::Complete(number, _, attempts) => {
+                ObservationKind::Complete { number, attempts, .. } => {
                     assert!(open.remove(&(observation.node.0, number)).is_some(), "{id}: ended twice");
                     assert!((1..=3).contains(&attempts));
                 }
@@ -190,10 +190,10 @@ fn closed_loop_clients_send_one_request_at_a_time() {
     let mut ended = 0;
     for observation in run(&mut sim, 20 * SECOND) {
         match observation.kind {
-            ObservationKind::Invoke(operation, _) => {
+            ObservationKind::Invoke { operation, .. } => {
                 assert!(open.insert(observation.node.0, operation.number).is_none())
             }
-            ObservationKind::Complete(number, ..) => {
+            ObservationKind::Complete { number, .. } => {
                 assert_eq!(open.remove(&observation.node.0), Some(number));
                 ended += 1;
             }
@@ -242,7 +242,7 @@ fn the_explanation_names_the_compared_backends() {
     assert_ne!(of("a"), of("b"));
     assert_eq!(of("c"), if qa <= qb { of("a") } else { of("b") });
     let view = sim.observe(NodeId(1), Detail::Card);
-    assert!(matches!(view.items[0], Item::Queue(_, _, 100)));
+    assert!(matches!(view.items[0], Item::Queue(queue) if queue.limit.map(u32::from) == Some(100)));
 }
 
 #[test]
@@ -256,7 +256,7 @@ fn a_spare_joins_and_a_backend_drains() {
     let shares = |sim: &dyn Simulation| -> Vec<u64> {
         let served = |node| {
             sim.observe(NodeId(node), Detail::Card).items.iter().find_map(|item| match item {
-                Item::Fact("lb-served", count) => count.parse().ok(),
+                Item::Fact { label: "lb-served", value: count } => count.parse().ok(),
                 _ => None,
             })
         };

@@ -4,7 +4,7 @@ use netsplit_parts::host::Hosted;
 use netsplit_parts::record::Setup;
 use netsplit_parts::workload::Workload;
 use netsplit_sim::declare::Value;
-use netsplit_sim::distribution::Distribution;
+use netsplit_sim::distribution::{MixtureComponent, Distribution};
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::{ObservationKind, Outcome};
 use netsplit_sim::math;
@@ -135,10 +135,10 @@ fn latencies(sim: &mut Cluster<Hosted<Tier>>, seconds: u64) -> Vec<Nanos> {
     let mut spans = Vec::new();
     for observation in observations {
         match observation.kind {
-            ObservationKind::Invoke(operation, _) => {
+            ObservationKind::Invoke { operation, .. } => {
                 open.insert((observation.node, operation.number), observation.time);
             }
-            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
+            ObservationKind::Complete { number, outcome: Outcome::Ok(_), .. } => {
                 spans.push(observation.time - open[&(observation.node, number)])
             }
             _ => {}
@@ -150,7 +150,7 @@ fn latencies(sim: &mut Cluster<Hosted<Tier>>, seconds: u64) -> Vec<Nanos> {
 /// One answer in 100 is slow.
 fn slow_tail(values: &[(&'static str, Value)]) -> Vec<(&'static str, Value)> {
     let fast = Distribution::Uniform { min: 5 * MILLISECOND, max: 10 * MILLISECOND };
-    let distribution = Distribution::Mixture(vec![(0.99, fast), (0.01, Distribution::Constant(SECOND))]);
+    let distribution = Distribution::Mixture(vec![MixtureComponent { weight: 0.99, distribution: fast }, MixtureComponent { weight: 0.01, distribution: Distribution::Constant(SECOND) }]);
     let mut all = vec![("service", Value::Distribution(distribution)), ("workers", Value::Int(10_000))];
     all.extend(values.iter().cloned());
     all
@@ -307,7 +307,7 @@ fn moved(spread: &'static str) -> u32 {
     let router = NodeId(10 + 4);
     let view = sim.observe(router, netsplit_sim::view::Detail::Full);
     let count = view.items.iter().find_map(|item| match item {
-        netsplit_sim::view::Item::Fact("lb-flows-moved", count) => count.parse().ok(),
+        netsplit_sim::view::Item::Fact { label: "lb-flows-moved", value: count } => count.parse().ok(),
         _ => None,
     });
     count.expect("a router counts")

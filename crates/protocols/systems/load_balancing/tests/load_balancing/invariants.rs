@@ -80,13 +80,13 @@ fn value(param: &Param, rng: &mut Rng) -> Value {
         ("service", _) => Value::Distribution(Distribution::Exponential { mean: 20 * ms }),
         ("database_service", _) => Value::Distribution(Distribution::Exponential { mean: 4 * ms }),
         (_, Kind::Bool(_)) => Value::Bool(rng.chance(50)),
-        (_, Kind::Choice(options)) => Value::Choice(rng.choose(options).0),
-        (_, Kind::Int(_, least, most)) => {
+        (_, Kind::Choice(options)) => Value::Choice(rng.choose(options)),
+        (_, Kind::Int { min: least, max: most, .. }) => {
             Value::Int(least + i64::from(rng.below((most - least).min(100) as u32 + 1)))
         }
-        (_, Kind::Duration(..)) => Value::Duration(rng.choose(&[5 * ms, 30 * ms, 100 * ms, 500 * ms])),
-        (_, Kind::Real(_, least, _)) => Value::Real(least + f64::from(rng.below(5))),
-        (_, Kind::Distribution(distribution, _)) => Value::Distribution(distribution.distribution()),
+        (_, Kind::Duration { .. }) => Value::Duration(rng.choose(&[5 * ms, 30 * ms, 100 * ms, 500 * ms])),
+        (_, Kind::Real { min: least, .. }) => Value::Real(least + f64::from(rng.below(5))),
+        (_, Kind::Distribution { default: distribution, .. }) => Value::Distribution(distribution.distribution()),
     }
 }
 
@@ -221,11 +221,11 @@ fn check(seed: u64) -> Result<[u64; 4], String> {
     let [mut ok, mut timed_out, mut shed, mut failed] = [0u64; 4];
     for observation in &observations {
         match observation.kind {
-            ObservationKind::Invoke(operation, _) => {
+            ObservationKind::Invoke { operation, .. } => {
                 let new = open.insert((observation.node.0, operation.number));
                 new.then_some(()).ok_or_else(|| format!("{id}: an operation began twice"))?;
             }
-            ObservationKind::Complete(number, outcome, _) => {
+            ObservationKind::Complete { number, outcome, .. } => {
                 if !open.remove(&(observation.node.0, number)) {
                     return Err(format!("{id}: an operation ended twice"));
                 }

@@ -1,6 +1,8 @@
 //! Puts the latest events into columns, in the order in which they occurred.
 
+use netsplit_parts::process::diagram::LaneEvent;
 use netsplit_parts::process::{Host, diagram};
+use netsplit_sim::scene::space_time::LanePoint;
 use netsplit_sim::small;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
@@ -23,18 +25,18 @@ pub(crate) struct Placed {
 }
 
 impl Placed {
-    pub(crate) fn point(&self) -> (usize, u64) {
-        (self.event.id.node.index(), self.at)
+    pub(crate) fn point(&self) -> LanePoint {
+LanePoint { lane: self.event.id.node.index(), position: self.at }
     }
 }
 
 pub(crate) fn place(hosts: &[Host<Peer>]) -> Vec<Placed> {
     let mut events = diagram::recent_events(hosts);
     // A message without latency arrives at the time of its send. An effect has a larger past than its cause.
-    small::sort_by_key(&mut events, |(.., event)| event.clocks.vector.0.iter().copied().map(u64::from).sum());
-    small::sort_by_key(&mut events, |(_, time, _)| *time);
+    small::sort_by_key(&mut events, |LaneEvent { event, .. }| event.clocks.vector.0.iter().copied().map(u64::from).sum());
+    small::sort_by_key(&mut events, |LaneEvent { time, .. }| *time);
     let (mut placed, mut at) = (Vec::<Placed>::new(), LEFT + COLUMN / 2);
-    for (_, time, event) in events {
+    for LaneEvent { time, event, .. } in events {
         let mut column = placed.iter().rev().take_while(|other| other.at == at);
         if column
             .any(|other| other.event.clocks.vector < event.clocks.vector || time - other.time >= SAME_COLUMN)

@@ -5,7 +5,7 @@ mod selection;
 
 use netsplit_parts::process::diagram::{board_scene, pending_arrow};
 use netsplit_parts::process::{Host, LINK_KINDS};
-use netsplit_sim::scene::space_time::{Arrow, Button, Delivery, Event, Lane, Line, Sample, Symbol};
+use netsplit_sim::scene::space_time::{LanePoint, Arrow, Button, Delivery, Event, Lane, Line, Sample, Symbol};
 use netsplit_sim::scene::{Counter, Header, NodeLabel, Scene, SceneContext, SpaceTime, Tone};
 use netsplit_sim::{NodeId, text};
 
@@ -16,7 +16,7 @@ use crate::{LOCAL_EVENT, SEND, Timestamps, view};
 
 pub(crate) fn build(hosts: &[Host<Peer>], context: &SceneContext<'_>) -> Scene {
     let (events, metrics) = (columns::place(hosts), view::metrics(hosts));
-    let (node_count, timestamps) = (hosts.len() as u32, hosts[0].process().timestamps.0);
+    let (node_count, timestamps) = (hosts.len() as u32, *hosts[0].process().timestamps);
     let selected = selection::selected(&events, context);
     let mut diagram = SpaceTime::new(title(timestamps), LEFT, columns::right_edge(&events))
         .explanation(explanation(selected, timestamps));
@@ -27,7 +27,7 @@ pub(crate) fn build(hosts: &[Host<Peer>], context: &SceneContext<'_>) -> Scene {
     diagram.lanes = (0..node_count).map(|node| lane(NodeId(node), node_count, context)).collect();
     diagram.events = events.iter().map(|placed| mark(&events, placed, timestamps)).collect();
     diagram.arrows = events.iter().filter_map(|placed| arrow(&events, placed, context)).collect();
-    diagram.to = diagram.arrows.iter().map(|arrow| arrow.to.1 + COLUMN / 2).fold(diagram.to, u64::max);
+    diagram.to = diagram.arrows.iter().map(|arrow| arrow.to.position + COLUMN / 2).fold(diagram.to, u64::max);
 
     let counters = if let Some(selected) = selected {
         selection::mark(&mut diagram, &events, selected)
@@ -99,7 +99,7 @@ fn mark(events: &[Placed], placed: &Placed, timestamps: Timestamps) -> Event {
         Timestamps::Vector => (event.vector_text(), name.clone()),
         Timestamps::Hidden => (name.clone(), String::new()),
     };
-    let (lane, at) = placed.point();
+    let LanePoint { lane, position: at } = placed.point();
     Event::new(lane, at).id(name).label(label).detail(detail).tone(tone(events, placed)).is_selectable(true)
 }
 
@@ -108,13 +108,14 @@ fn arrow(events: &[Placed], placed: &Placed, context: &SceneContext<'_>) -> Opti
     let id = placed.event.id;
     let (send, arrow) = match placed.event.kind {
         EventKind::Receive(send) => {
-            let from = columns::find(events, send).map_or((send.node.index(), 0), Placed::point);
+            let from = columns::find(events, send).map_or(LanePoint { lane: send.node.index(), position: 0 }, Placed::point);
             (send, Arrow::new(from, placed.point()).tone(tone(events, placed)))
         }
         EventKind::Send(to) if events.iter().all(|other| other.event.kind != EventKind::Receive(id)) => {
             let delivery = pending_arrow(id.node, to, placed.time, LINK_KINDS.len() as u8, context).delivery;
             let before = if delivery == Delivery::Lost { placed } else { events.last()? };
-            (id, Arrow::new(placed.point(), (to.index(), before.at + COLUMN)).delivery(delivery))
+            let end = LanePoint { lane: to.index(), position: before.at + COLUMN };
+(id, Arrow::new(placed.point(), end).delivery(delivery))
         }
         _ => return None,
     };

@@ -1,5 +1,6 @@
 //! Checks the stories' claims, selecting, and the user's actions.
 
+use netsplit_sim::scene::space_time::LaneSpan;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::catalog::defaults::workbench_scenario;
 use netsplit_lab::present::stage::stage_snapshot;
@@ -25,7 +26,7 @@ fn regions(run: &Experiment, selected: &str) -> Vec<String> {
     for region in &diagram.regions {
         let mut names = Vec::new();
         for event in &diagram.events {
-            let (from, to) = region.spans[event.lane];
+            let LaneSpan { first: from, last: to } = region.spans[event.lane];
             if from < event.at && event.at < to {
                 assert_eq!(
                     (event.hue, event.symbol == Symbol::Ring),

@@ -239,9 +239,9 @@ impl Client {
         if detail >= Detail::Card {
             let open = u64::from(self.open.is_some());
             view.items = vec![
-                Item::Fact("client-in-flight", open.to_string()),
-                Item::Fact("client-answered", self.answered.to_string()),
-                Item::Fact("client-failed", (self.sent - open - self.answered).to_string()),
+                Item::fact("client-in-flight", open.to_string()),
+                Item::fact("client-answered", self.answered.to_string()),
+                Item::fact("client-failed", (self.sent - open - self.answered).to_string()),
             ];
         }
         view

@@ -13,7 +13,7 @@ mod unique_ids;
 
 use std::ops::Range;
 
-use netsplit_sim::scene::{
+use netsplit_sim::scene::{ClientServer, 
     Counter, Group, NodeLabel, Quorum, Scene, SceneContext, Tone, Topology, TopologyShape, decimal, duration,
 };
 use netsplit_sim::time::Nanos;
@@ -132,7 +132,7 @@ fn topology(run: &Run<'_>) -> Topology {
     let mut topology = Topology {
         title: text!("scene-code-title", count = count),
         servers: run.servers().collect(),
-        clients: clients(run.members).map(|(id, client)| (id, client.server().0)).collect(),
+        clients: clients(run.members).map(|(id, client)| ClientServer { client: id, server: client.server().0 }).collect(),
         ..Topology::default()
     };
     let mut subtitle = "scene-code-latency";
@@ -140,7 +140,7 @@ fn topology(run: &Run<'_>) -> Topology {
         topology.shape = directory.topology.shape(count);
         for server in run.servers() {
             let neighbors = directory.topology.neighbors(server, count).into_iter();
-            topology.edges.extend(neighbors.filter(|other| *other > server).map(|other| (server, other)));
+            topology.edges.extend(neighbors.filter(|other| *other > server).map(|other| [server, other]));
         }
         subtitle = match topology.shape {
             TopologyShape::Grid(_) => "scene-code-grid",
@@ -149,7 +149,7 @@ fn topology(run: &Run<'_>) -> Topology {
             _ => "scene-code-mesh",
         };
     } else {
-        topology.edges.extend(run.observer.used_links.iter());
+        topology.edges.extend(run.observer.used_links.iter().map(|&(a, b)| [a, b]));
         if count > MAX_SERVERS_ON_CIRCLE && directory.workload != Workload::GSet {
             topology.shape = crate::topology::Topology::Grid.shape(count);
         }

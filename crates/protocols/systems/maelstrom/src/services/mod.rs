@@ -105,9 +105,9 @@ impl Service {
     pub(crate) fn observe(&self, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Backend, "role-code-service");
         if detail >= Detail::Card {
-            view.items.push(Item::Fact("code-service-requests", self.request_count.to_string()));
+            view.items.push(Item::fact("code-service-requests", self.request_count.to_string()));
             let keys = self.store().map(|store| store.key_count().to_string());
-            view.items.extend(keys.map(|keys| Item::Fact("code-service-keys", keys)));
+            view.items.extend(keys.map(|keys| Item::fact("code-service-keys", keys)));
         }
         view
     }

@@ -19,29 +19,29 @@ parameters! {
 }
 
 /// `none`, followed by the isolation levels of `netsplit-checker`.
-const MODELS: &[(&str, &str)] = &[
-    ("none", ""),
-    ("strict_serializable", "strict-serializable"),
-    ("strong_session_serializable", "strong-session-serializable"),
-    ("serializable", "serializable"),
-    ("strong_snapshot_isolation", "strong-snapshot-isolation"),
-    ("strong_session_snapshot_isolation", "strong-session-snapshot-isolation"),
-    ("snapshot_isolation", "snapshot-isolation"),
-    ("repeatable_read", "repeatable-read"),
-    ("consistent_view", "consistent-view"),
-    ("strong_read_committed", "strong-read-committed"),
-    ("strong_session_read_committed", "strong-session-read-committed"),
-    ("read_committed", "read-committed"),
-    ("strong_read_uncommitted", "strong-read-uncommitted"),
-    ("strong_session_read_uncommitted", "strong-session-read-uncommitted"),
-    ("read_uncommitted", "read-uncommitted"),
+const MODELS: &[&str] = &[
+    "none",
+    "strict_serializable",
+    "strong_session_serializable",
+    "serializable",
+    "strong_snapshot_isolation",
+    "strong_session_snapshot_isolation",
+    "snapshot_isolation",
+    "repeatable_read",
+    "consistent_view",
+    "strong_read_committed",
+    "strong_session_read_committed",
+    "read_committed",
+    "strong_read_uncommitted",
+    "strong_session_read_uncommitted",
+    "read_uncommitted",
 ];
 
-const fn choice(id: &'static str, options: &'static [(&'static str, &'static str)]) -> Param {
+const fn choice(id: &'static str, options: &'static [&'static str]) -> Param {
     Param { id, label: "", unit: "", group: "", kind: Kind::Choice(options), help: "" }
 }
 
-/// The parameters that name the isolation levels to check. Each option's label is Elle's name for the level.
+/// The parameters that name the isolation levels to check.
 pub const CONSISTENCY_PARAMS: [Param; 2] =
     [choice("consistency_model", MODELS.split_at(1).1), choice("second_consistency_model", MODELS)];
 

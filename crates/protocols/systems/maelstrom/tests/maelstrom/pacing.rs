@@ -1,6 +1,7 @@
 //! Slow programs run in short slices, and slicing never changes a run.
 
 use netsplit_interpreter::work_done;
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::present::causality::causal_past;
 use netsplit_lab::present::spacetime::SpaceTimeBuilder;
@@ -142,7 +143,7 @@ fn the_previous_position_is_known_without_a_replay() {
     let mut run = run_with_fault(&fault_on_all("crash", "1ms"));
     run.step();
     while run.now() < END / 2 {
-        let previous = (run.events(), run.now());
+        let previous = EventMark { event: run.events(), time: run.now() };
         if run.step() {
             assert_eq!(position_before(&run, run.events()), Some(previous));
         }

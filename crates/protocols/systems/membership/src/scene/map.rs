@@ -69,7 +69,7 @@ fn draw_probe(prober: &Member, context: &SceneContext<'_>, scene: &mut Scene) {
         _ => ping.label(text!("scene-membership-no-ack")).kind(FlowKind::Stopped).tone(Tone::Bad),
     });
     let tone = if probe.is_acked { Tone::Good } else { Tone::Normal };
-    for (index, helper) in prober.helpers.0.iter().enumerate() {
+    for (index, helper) in prober.helpers.iter().enumerate() {
         let mut request = Flow::new(prober.me, *helper).id("indirect").tone(tone);
         let mut ping = Flow::new(*helper, probe.target).id("indirect").tone(tone);
         if index == 0 {

@@ -55,7 +55,7 @@ impl SetSnapshot<'_, '_> {
             return wait.tally(candidacy.votes.len() as u64, self.set.majority() as u64);
         }
         let add_timer = |wait: Reason, member: &&Server| {
-            let start = member.election_timeout_start.0;
+            let start = *member.election_timeout_start;
             let limit =
                 member.election_timeout.due().map_or(member.config.election, |due| due.saturating_sub(start));
             wait.timer(member.id.0, self.context.since(member.id.0, start), limit)

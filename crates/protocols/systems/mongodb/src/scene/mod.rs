@@ -24,7 +24,7 @@ use netsplit_sim::time::Nanos;
 use super::oplog::{Op, OpTime};
 use super::server::Server;
 use members::Members;
-use netsplit_parts::client::Client;
+use netsplit_parts::client::{OpenOperation, Client};
 use netsplit_parts::names::{format_key, format_value};
 
 /// The entries that a member last rolled back.
@@ -88,7 +88,7 @@ fn lost_writes(members: &Members<'_>) -> Counter {
 
 /// Describes the write that a client in the spotlight has sent, if the primary is waiting for a majority.
 fn pending_write(members: &Members<'_>, node: u32, client: &Client) -> Option<Note> {
-    let (write, target) = client.oldest_open()?;
+    let OpenOperation { operation: write, server: target } = client.oldest_open()?;
     let context = members.context;
     let primary =
         members.servers.iter().find(|server| server.id.0 == target && members.is_primary(server))?;
@@ -121,7 +121,7 @@ fn dirty_read(members: &Members<'_>, client: &Client) -> Option<Note> {
 
 /// The latest majority commit point that any member knows, or knew before it crashed.
 fn commit_point(members: &Members<'_>) -> OpTime {
-    let forgotten = members.servers.iter().map(|server| server.commit_before_crash.0);
+    let forgotten = members.servers.iter().map(|server| *server.commit_before_crash);
     let surviving = forgotten.filter(|point| members.newest.oplog.optime_at(point.at) == Some(*point));
     members.servers.iter().map(|server| server.committed).chain(surviving).max().unwrap_or_default()
 }

@@ -43,7 +43,7 @@ pub(super) fn legend(members: &Members<'_>) -> Vec<Chip> {
 
 fn rollback<'a>(members: &Members<'_>, server: &'a Server) -> Option<&'a Rollback> {
     let elapsed = members.context.status(server.id.0).elapsed;
-    server.last_rollback.0.as_ref().filter(|rollback| elapsed < rollback.at + ROLLED_BACK_FOR)
+    server.last_rollback.as_ref().filter(|rollback| elapsed < rollback.at + ROLLED_BACK_FOR)
 }
 
 fn oplog_row(members: &Members<'_>, server: &Server) -> Track {

@@ -37,7 +37,7 @@ mod watch;
 use std::sync::Arc;
 
 use netsplit_sim::Cluster;
-use netsplit_sim::core::NodeMeta;
+use netsplit_sim::core::{KeepaliveTimeout, NodeMeta};
 use netsplit_sim::declare::{NodeRole, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
@@ -66,14 +66,14 @@ use netsplit_parts::keyhash::{Bson, mongodb_hashed};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Cap, Hues, Invariant, Leader, Needs, SHARDING, Setup, Start};
+use netsplit_parts::record::{ServerCount, Algorithm, Cap, Hues, Invariant, Leader, Needs, SHARDING, Setup, Start};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
 pub static SHARDED: Algorithm = Algorithm {
     id: "mongodb_sharded",
     semantics: 5,
     pattern: SHARDING,
-    nodes: (1, 15, 6),
+    nodes: ServerCount { min: 1, max: 15, default: 6 },
     params: Config::TABLE,
     aliases: aliases::ALIASES,
     leader: Leader::OfKey,
@@ -334,6 +334,6 @@ fn meta(setup: &Setup, plan: &Plan, name: String, role: u8) -> NodeMeta {
     let mut meta = setup.meta(name, role);
     (meta.workers, meta.sync_time) = (1, plan.config.sync.clone());
     // A connection times out together with its heartbeat.
-    meta.keepalive_timeouts = [0, 1, 2].map(|role| (role, plan.config.silence)).to_vec();
+    meta.keepalive_timeouts = [0, 1, 2].map(|role| KeepaliveTimeout { peer_role: role, timeout: plan.config.silence }).to_vec();
     meta
 }

@@ -103,7 +103,7 @@ impl Shard {
             caller: None,
             last_write,
         });
-        (self.last_donor.0, self.last_abort.0) = (Some(from), None);
+        (*self.last_donor, *self.last_abort) = (Some(from), None);
         self.ownership_changes += 1;
         self.respond_after_commit(last_write, from, number, Response::Done);
         self.after_commit.push((last_write, AfterCommit::ContinueIncoming));
@@ -253,7 +253,7 @@ impl Shard {
             return;
         }
         self.incoming = None;
-        self.last_abort.0 = Some((migration, ctx.elapsed()));
+        *self.last_abort = Some((migration, ctx.elapsed()));
         self.delete_range(&migration, RecoveryKind::Pending, ctx);
         let optime =
             write_documents(&mut self.server, &[(Move::key(id, RecoveryKind::Receiving), None)], ctx);

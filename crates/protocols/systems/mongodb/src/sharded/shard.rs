@@ -103,8 +103,8 @@ impl Shard {
             stale: 0,
             ownership_changes: 0,
             deleted_range: None,
-            last_donor: DisplayOnly(None),
-            last_abort: DisplayOnly(None),
+            last_donor: DisplayOnly::new(None),
+            last_abort: DisplayOnly::new(None),
         }
     }
 

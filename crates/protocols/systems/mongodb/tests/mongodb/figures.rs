@@ -4,11 +4,11 @@
 //! modules.
 
 use netsplit_lab::Experiment;
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_testkit::{Figure, documents, results};
 
-/// When `mongodb-primary-killed` kills the primary (ns).
-const KILLED: u64 = 7_689_000_000;
+/// When `mongodb-primary-killed` kills the primary.
+const KILLED: Nanos = 7_689_000_000;
 
 pub const FIGURES: &[Figure] = &[
     Figure {

@@ -63,7 +63,7 @@ impl Observer<Hosted<Server>> for Run {
     }
     fn observe(&mut self, observations: &[Observation]) -> Result<(), String> {
         for observation in observations {
-            let ObservationKind::Note(text, true) = &observation.kind else { continue };
+            let ObservationKind::Note { text, is_notable: true } = &observation.kind else { continue };
             self.rollback_id += u64::from(text.id == "mongodb-rolled-back");
             self.lost_writes +=
                 u64::from(["mongodb-undoes-acknowledged", "mongodb-undoes-both"].contains(&text.id));

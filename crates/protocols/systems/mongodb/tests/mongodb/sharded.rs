@@ -43,8 +43,8 @@ fn summarize(sim: &mut Cluster<Hosted<Member>>) -> Summary {
     sim.drain(&mut observations);
     for Observation { time, node, kind, .. } in observations {
         match kind {
-            ObservationKind::Invoke(operation, _) => open.push((node, operation, time)),
-            ObservationKind::Complete(number, outcome, _) => {
+            ObservationKind::Invoke { operation, .. } => open.push((node, operation, time)),
+            ObservationKind::Complete { number, outcome, .. } => {
                 let invocation =
                     open.iter().find(|(client, operation, _)| (*client, operation.number) == (node, number));
                 let (_, operation, started) = invocation.expect("it began");
@@ -53,7 +53,7 @@ fn summarize(sim: &mut Cluster<Hosted<Member>>) -> Summary {
                     summary.acknowledged.push((operation.key, operation.value));
                 }
             }
-            ObservationKind::Note(text, true) => summary.notes.push(text.id),
+            ObservationKind::Note { text, is_notable: true } => summary.notes.push(text.id),
             ObservationKind::Violation(violation) => summary.violations.push(violation.invariant),
             _ => {}
         }

@@ -1,6 +1,6 @@
 //! The board that shows how many of each site's writes every leader has applied.
 
-use netsplit_sim::scene::{Board, Bracket, Chip, Fill, Header, Scene, SceneContext, Span, Track, Tracks};
+use netsplit_sim::scene::{AxisTick, Board, Bracket, Chip, Fill, Header, Scene, SceneContext, Span, Track, Tracks};
 use netsplit_sim::text;
 
 use super::accepted;
@@ -19,8 +19,8 @@ pub(super) fn add(scene: &mut Scene, sites: &[&Site], context: &SceneContext<'_>
         let start = u64::from(origin) * section;
         let label = text!("scene-multi-leader-written-at", node = context.name(origin));
         tracks.brackets.push(Bracket::new("", start, start + section - 1, label));
-        tracks.ticks.push((start, "0".to_owned()));
-        tracks.ticks.push((start + section / 2, (section / 2).to_string()));
+        tracks.ticks.push(AxisTick { position: start, label: "0".to_owned() });
+        tracks.ticks.push(AxisTick { position: start + section / 2, label: (section / 2).to_string() });
     }
     for (node, site) in (0..).zip(sites) {
         let mut track = Track::new(Header::node(node));

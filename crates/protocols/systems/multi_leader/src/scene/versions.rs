@@ -49,7 +49,7 @@ fn visible_keys(sites: &[&Site]) -> Vec<u64> {
 
 /// Returns the write that a site dropped last, if it was acknowledged, while it still serves the version that won.
 pub(super) fn dropped(site: &Site) -> Option<Change> {
-    let (loser, winner) = site.last_conflict.0.filter(|(loser, _)| !site.is_unacknowledged(loser))?;
+    let (loser, winner) = site.last_conflict.filter(|(loser, _)| !site.is_unacknowledged(loser))?;
     (site.state.visible_version(loser.key) == Some(&winner)).then_some(loser)
 }
 

@@ -67,7 +67,7 @@ fn the_cost_of_a_write_follows_the_topology() {
             let observations = engine::observations(&mut sim);
             let done = observations
                 .iter()
-                .find(|o| matches!(o.kind, ObservationKind::Complete(..)))
+                .find(|o| matches!(o.kind, ObservationKind::Complete { .. }))
                 .expect("answered");
             assert_eq!(done.time, SECOND + 2 * HOP + SYNC);
         }

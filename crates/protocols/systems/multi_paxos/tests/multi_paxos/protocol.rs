@@ -7,7 +7,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Observation, ObservationKind, Outcome};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::network::{DirectedLink, Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_sim::watch::Watch as _;
@@ -267,8 +267,8 @@ fn idle_cluster(slowest: u64) -> Cluster<Hosted<Server>> {
     for (index, ms) in [3, 7, 12, slowest].into_iter().enumerate() {
         setup.network.profiles.push(constant(ms));
         let (follower, index) = (index as u32 + 1, index as u16 + 1);
-        setup.network.by_link.insert((0, follower), index);
-        setup.network.by_link.insert((follower, 0), index);
+        setup.network.by_link.insert(DirectedLink { from: 0, to: follower }, index);
+        setup.network.by_link.insert(DirectedLink { from: follower, to: 0 }, index);
     }
     let mut sim = multi_paxos::cluster(&setup);
     // Just after a heartbeat at a whole tenth of a second and the leader's sync of its promise.
@@ -289,7 +289,7 @@ fn write_latency_and_message_count_match_the_formula() {
         sim.run(start + SECOND, u64::MAX);
         let observations = engine::observations(&mut sim);
         let end = observations.iter().find(|observation| {
-            matches!(observation.kind, ObservationKind::Complete(_, Outcome::Ok(_), _))
+            matches!(observation.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. })
                 && observation.time > start
         });
         assert_eq!(end.map(|observation| observation.time - start - 1), Some((5 + 17 + 5) * MILLISECOND));

@@ -13,7 +13,7 @@ const MAX_ROWS: usize = 6;
 pub(super) fn board(servers: &[(usize, &Server)], decree: u64, context: &SceneContext<'_>) -> Table {
     let mut attempts: Vec<(u32, Attempt, Option<Ballot>)> = Vec::new();
     for (node, server) in servers {
-        let rejected = server.rejected.0.iter().flatten();
+        let rejected = server.rejected.iter().flatten();
         attempts.extend(rejected.map(|(attempt, rival)| (*node as u32, *attempt, Some(*rival))));
         attempts.extend(server.attempt.map(|attempt| (*node as u32, attempt, None)));
     }

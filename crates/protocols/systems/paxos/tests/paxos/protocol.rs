@@ -7,7 +7,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Observation, ObservationKind, Outcome};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::network::{DirectedLink, Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
@@ -40,7 +40,7 @@ impl Observer<Hosted<Server>> for Run {
         self.clients.record(observations);
         self.refused += observations
             .iter()
-            .filter(|observation| matches!(&observation.kind, ObservationKind::Note(text, _) if text.id == "decree-refused"))
+            .filter(|observation| matches!(&observation.kind, ObservationKind::Note { text, .. } if text.id == "decree-refused"))
             .count() as u64;
         Ok(())
     }
@@ -197,7 +197,7 @@ fn a_server_that_was_cut_off_soon_serves_again() {
             let observations = engine::observations(&mut sim);
             let ok = |observation: &&Observation| {
                 observation.node == NodeId(3)
-                    && matches!(observation.kind, ObservationKind::Complete(_, Outcome::Ok(_), _))
+                    && matches!(observation.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. })
             };
             observations.iter().filter(ok).count()
         };
@@ -231,7 +231,7 @@ fn recovery(seed: u64) -> u64 {
             let ok = |client: &NodeId| {
                 let is_success = |observation: &Observation| {
                     observation.node == *client
-                        && matches!(observation.kind, ObservationKind::Complete(_, Outcome::Ok(_), _))
+                        && matches!(observation.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. })
                 };
                 observations.iter().any(is_success)
             };
@@ -269,7 +269,7 @@ fn answered(sim: &mut Cluster<Hosted<Server>>) -> Vec<Nanos> {
     let observations = engine::observations(sim);
     let ok = observations
         .iter()
-        .filter(|observation| matches!(observation.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+        .filter(|observation| matches!(observation.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. }));
     ok.map(|observation| observation.time).collect()
 }
 
@@ -311,8 +311,8 @@ fn decree_latency_and_message_count_match_the_formula() {
         for (index, ms) in [3, 7, 12, slowest].into_iter().enumerate() {
             setup.network.profiles.push(constant(ms));
             let (follower, index) = (index as u32 + 1, index as u16 + 1);
-            setup.network.by_link.insert((0, follower), index);
-            setup.network.by_link.insert((follower, 0), index);
+            setup.network.by_link.insert(DirectedLink { from: 0, to: follower }, index);
+            setup.network.by_link.insert(DirectedLink { from: follower, to: 0 }, index);
         }
         let mut sim = paxos::cluster(&setup);
         schedule_write(&mut sim, SECOND, 5, 9);

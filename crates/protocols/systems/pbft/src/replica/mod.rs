@@ -128,7 +128,7 @@ impl Replica {
 
     /// Runs an event's handler, and then everything that the new state calls for.
     pub(crate) fn run_handler(&mut self, ctx: &mut Ctx<'_>, handler: impl FnOnce(&mut Self, &mut Ctx<'_>)) {
-        self.decisions.0.clear();
+        self.decisions.clear();
         self.disk.retry(ctx);
         handler(self, ctx);
         self.follow_up(ctx);
@@ -179,7 +179,7 @@ impl Replica {
             }
             Envelope::Client(_) => {}
             Envelope::Server(message) => {
-                self.transcript.0.record(ctx.physical_sender(), &message);
+                self.transcript.record(ctx.physical_sender(), &message);
                 self.dispatch(from, message, ctx);
             }
         }
@@ -215,7 +215,7 @@ impl Replica {
             + self.tallies.len() * size_of::<(Vote, Tally)>()
             + size_of_val(&self.waiting[..])
             + self.store.heap_bytes()
-            + self.transcript.0.heap_bytes()
+            + self.transcript.heap_bytes()
     }
 }
 

@@ -45,7 +45,7 @@ impl Replica {
     fn record_request(&mut self, step: Step, command: Command, ctx: &Ctx<'_>) {
         let view = self.log.entered_view();
         let receipt = Receipt { step, from: ctx.physical_sender(), view, digest: command.digest() };
-        remember(&mut self.transcript.0.requests, receipt);
+        remember(&mut self.transcript.requests, receipt);
     }
 
     /// Returns a request's entry in the queue, and adds one if necessary. An executed request gets none.
@@ -77,7 +77,7 @@ impl Replica {
 
     /// Starts to wait for the request in an accepted proposal.
     pub(super) fn track(&mut self, proposal: Proposal) {
-        remember(&mut self.transcript.0.round(proposal.sequence).proposals, proposal);
+        remember(&mut self.transcript.round(proposal.sequence).proposals, proposal);
         if let Some(waiting) = proposal.command.and_then(|command| self.wait_for(command)) {
             waiting.is_assigned = true;
         }
@@ -144,7 +144,7 @@ impl Replica {
             }
             ctx.note(|| Text::new("pbft-prepared").with("sequence", sequence).with("view", proposal.view));
             self.write(Record::Prepared(proposal), ctx);
-            self.decisions.0.push(Decision::Prepared(proposal));
+            self.decisions.push(Decision::Prepared(proposal));
             self.outbox.push(Pbft::Commit(proposal.vote()));
         }
         if slot.committed != slot.accepted && tally.commits.count() >= self.quorum() {
@@ -157,8 +157,8 @@ impl Replica {
     pub(super) fn execute_committed(&mut self, ctx: &mut Ctx<'_>) {
         while let Some((proposal, applied)) = self.execute_next() {
             let is_fresh = matches!(applied, Some(Applied::Fresh(_)));
-            self.decisions.0.push(Decision::Executed { proposal, is_fresh });
-            self.transcript.0.record_execution(proposal);
+            self.decisions.push(Decision::Executed { proposal, is_fresh });
+            self.transcript.record_execution(proposal);
             let Some(command) = proposal.command else { continue };
             let index = self.waiting.iter().position(|waiting| waiting.command == command);
             let attempt = index.map_or(0, |index| self.waiting.remove(index).attempt);

@@ -6,6 +6,7 @@
 
 use std::sync::Arc;
 
+use netsplit_sim::node::JobCounts;
 use netsplit_sim::NodeId;
 use netsplit_sim::view::Text;
 
@@ -89,7 +90,7 @@ impl Replica {
     /// Returns whether more than one request's worth of messages is queued. The missing ones may be among them, and a
     /// status among them is out of date, so retransmissions would only prolong the overload.
     fn has_backlog(&self, ctx: &Ctx<'_>) -> bool {
-        let (_, queued) = ctx.load();
+        let JobCounts { waiting: queued, .. } = ctx.load();
         queued > 2 * self.quorums.replicas
     }
 

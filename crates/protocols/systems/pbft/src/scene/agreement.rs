@@ -28,7 +28,7 @@ pub(crate) struct Agreement {
 }
 
 pub(crate) fn executed_at(replica: &Replica, sequence: u64) -> Option<Proposal> {
-    replica.transcript.0.rounds.get(&sequence)?.executed
+    replica.transcript.rounds.get(&sequence)?.executed
 }
 
 fn has_diverged(observer: &Observer<'_>, sequence: u64) -> bool {
@@ -38,7 +38,7 @@ fn has_diverged(observer: &Observer<'_>, sequence: u64) -> bool {
 
 fn proposed_at(observer: &Observer<'_>, sequence: u64) -> Vec<Option<Command>> {
     let rounds =
-        observer.replicas.iter().filter_map(|(_, replica)| replica.transcript.0.rounds.get(&sequence));
+        observer.replicas.iter().filter_map(|(_, replica)| replica.transcript.rounds.get(&sequence));
     rounds.flat_map(|round| &round.proposals).map(|proposal| proposal.command).collect()
 }
 
@@ -47,7 +47,7 @@ fn proposed_at(observer: &Observer<'_>, sequence: u64) -> Vec<Option<Command>> {
 fn choose(observer: &Observer<'_>) -> (u64, Vec<Option<Command>>) {
     let executed = observer.highest(|replica| replica.executed);
     let newest =
-        observer.highest(|replica| replica.transcript.0.rounds.keys().next_back().copied().unwrap_or(0));
+        observer.highest(|replica| replica.transcript.rounds.keys().next_back().copied().unwrap_or(0));
     let oldest = newest.saturating_sub(KEPT_SEQUENCES as u64) + 1;
     let diverged = (oldest..=executed).find(|sequence| has_diverged(observer, *sequence));
     let sequence = diverged.unwrap_or(oldest.max(executed + 1));

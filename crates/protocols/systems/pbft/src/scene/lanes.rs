@@ -39,7 +39,7 @@ pub(crate) fn replica(observer: &Observer<'_>, agreement: &Agreement, node: u32,
     let id = format!("{}-outcome", observer.context.name(node));
     let lane = Lane::new(Header::node(node).id(id).note(role));
     let sequence = agreement.sequence;
-    let proposal = replica.transcript.0.rounds.get(&sequence).and_then(|round| round.proposals.last());
+    let proposal = replica.transcript.rounds.get(&sequence).and_then(|round| round.proposals.last());
     match proposal.and_then(|proposal| Some((proposal.view, agreement.candidate(proposal.vote().digest)?))) {
         _ if !observer.context.is_up(node) => lane.note(Note::new(text!("scene-pbft-silent"), Tone::Bad)),
         Some((view, candidate)) if observer.is_byzantine(node) => {

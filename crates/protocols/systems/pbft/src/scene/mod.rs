@@ -77,9 +77,9 @@ impl Observer<'_> {
     /// Names two correct replicas that have executed different requests, even if the board has moved on since.
     fn disagreement(&self) -> Option<String> {
         let furthest = self.correct().max_by_key(|replica| replica.executed)?;
-        let expected = &furthest.transcript.0.executed_digests;
+        let expected = &furthest.transcript.executed_digests;
         self.correct().find_map(|replica| {
-            let mut digests = replica.transcript.0.executed_digests.iter();
+            let mut digests = replica.transcript.executed_digests.iter();
             let (sequence, _) = digests
                 .find(|(sequence, digest)| expected.get(sequence).is_some_and(|other| other != *digest))?;
             let [a, b] = [replica, furthest].map(|it| self.context.name(it.me.0));

@@ -22,7 +22,7 @@ impl<'a> Support<'a> {
     fn of(observer: &Observer<'_>, sequence: u64, candidate: &'a Candidate) -> Option<Self> {
         let mut by_view = small::Map::new();
         for (_, replica) in &observer.replicas {
-            let Some(round) = replica.transcript.0.rounds.get(&sequence) else { continue };
+            let Some(round) = replica.transcript.rounds.get(&sequence) else { continue };
             for proposal in round.proposals.iter().filter(|proposal| proposal.command == candidate.command) {
                 by_view.get_or_insert_with(proposal.view, Signers::default).add(replica.me);
             }

@@ -89,6 +89,6 @@ fn no_lines_cross_the_partition_between_twins() {
     let mut run = documents::open_scenario(&story("pbft-two-liars"));
     run.seek(160 * MILLISECOND);
     let snapshot = stage_snapshot(&run, &run.frame(), Some("views"), &[]);
-    let crosses = |link: &Link| snapshot.partitions[0].separates(link.ends.0, link.ends.1);
+    let crosses = |link: &Link| snapshot.partitions[0].separates(link.ends.from, link.ends.to);
     assert!(!snapshot.links.is_empty() && !snapshot.links.iter().any(crosses));
 }

@@ -70,7 +70,7 @@ fn last_ping(cluster: &Cluster<'_>, sender: u32, receiver: u32) -> Option<Ping> 
     let complete = machine.peer(NodeId(receiver)).and_then(|peer| peer.exchanges.last().copied());
     // If pings overlap, the last one is never complete, so an earlier one is shown.
     let overlaps = machine.unanswered.values().filter(|peer| peer.0 == receiver).count() > 1;
-    match (cluster.machines[receiver as usize].last_pings.0.get(&sender), complete) {
+    match (cluster.machines[receiver as usize].last_pings.get(&sender), complete) {
         (Some(&(sent, received)), _)
             if complete.is_none_or(|exchange| exchange.t2 != received && !overlaps) =>
         {

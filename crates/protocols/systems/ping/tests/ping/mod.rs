@@ -4,7 +4,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
 use netsplit_sim::fault::FaultKind;
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::network::{DirectedLink, Network, Profile, Transport};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MICROSECOND, MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, NodeId, Simulation};
@@ -67,7 +67,7 @@ fn network(seed: u64, nodes: u32) -> (Network, Nanos) {
         let mut profile = Profile::new(latency, Transport::Datagram);
         (profile.loss, profile.reorder) = (0.03, 0.05);
         network.profiles.push(profile);
-        network.by_link.insert((from, to), network.profiles.len() as u16 - 1);
+        network.by_link.insert(DirectedLink { from, to }, network.profiles.len() as u16 - 1);
     }
     (network, min_delay)
 }
@@ -114,7 +114,7 @@ fn no_estimate_is_off_by_more_than_its_bound() {
 fn two_machines(out: Nanos, back: Nanos, values: &[(&str, Value)]) -> Cluster<Machine> {
     let mut network = Network::uniform(Profile::new(Distribution::Constant(out), Transport::Datagram));
     network.profiles.push(Profile::new(Distribution::Constant(back), Transport::Datagram));
-    network.by_link.insert((1, 0), 1);
+    network.by_link.insert(DirectedLink { from: 1, to: 0 }, 1);
     ping::cluster(&SetupBuilder::new(&ping::PING).seed(1).nodes(2).network(network).params(values).build())
 }
 

@@ -42,14 +42,14 @@ impl Exporter {
     pub(super) fn count_exchange(&mut self, caller: NodeId, exchange: Exchange, now: Nanos) {
         match exchange {
             _ if self.has_containers => {}
-            Exchange::Request(id) => {
+            Exchange::Request { request: id } => {
                 if self.arrival_times.len() >= MAX_OPEN_REQUESTS {
                     let cutoff = self.arrival_times.values().min().map_or(now, |oldest| oldest.midpoint(now));
                     self.arrival_times.retain(|_, arrived| *arrived > cutoff);
                 }
                 self.arrival_times.insert((caller, id), now);
             }
-            Exchange::Response(id, status) => {
+            Exchange::Response { request: id, status } => {
                 let arrived = self.arrival_times.remove(&(caller, id));
                 self.count(None, status, arrived.map(|arrived| now.saturating_sub(arrived)));
             }

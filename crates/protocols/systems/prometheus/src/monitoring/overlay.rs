@@ -21,7 +21,7 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::node::Action;
 use netsplit_sim::scene::{Group, Scene, SceneContext};
 use netsplit_sim::small::Set;
-use netsplit_sim::telemetry::{self, Measured, Measurement};
+use netsplit_sim::telemetry::{EndpointNames, self, Measured, Measurement};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData, Text};
 use netsplit_sim::{Cluster, NodeId, Simulation, text};
@@ -191,30 +191,30 @@ impl Monitored {
 
     fn apply(&mut self, Measurement { time, node, measured, .. }: Measurement) {
         self.advance_overlay(time);
-        self.runs_containers |= matches!(measured, Measured::Exposed(..)) && self.members().is_empty();
-        if self.runs_containers && matches!(measured, Measured::Exchange(..)) {
+        self.runs_containers |= matches!(measured, Measured::Exposed { .. }) && self.members().is_empty();
+        if self.runs_containers && matches!(measured, Measured::Exchange { .. }) {
             return;
         }
         // A client whose library answers its requests is a target too.
-        if matches!(measured, Measured::Exchange(caller, _) if caller == node) {
+        if matches!(measured, Measured::Exchange { caller, .. } if caller == node) {
             self.discover(node);
         }
-        let changes_targets = matches!(measured, Measured::Exposed(..) | Measured::Unexposed(..));
+        let changes_targets = matches!(measured, Measured::Exposed { .. } | Measured::Unexposed { .. });
         self.overlay.run_handler(node, |process, journal, ctx| {
             let Process::Exporter(exporter) = process else { return };
             match measured {
-                Measured::Exchange(caller, exchange) => {
+                Measured::Exchange { caller, exchange } => {
                     exporter.count_exchange(caller, exchange, ctx.elapsed())
                 }
-                Measured::Response(endpoint, status, latency) => {
+                Measured::Response { endpoint, status, duration: latency } => {
                     exporter.count(endpoint, status, Some(latency))
                 }
-                Measured::Exposed(endpoint, names) => {
-                    let (job, instance) = *names;
+                Measured::Exposed { endpoint, names } => {
+                    let EndpointNames { job, instance } = *names;
                     exporter.start_endpoint(Some(endpoint), ctx.clock());
                     journal.discover(node, Some(endpoint), &job, &instance);
                 }
-                Measured::Unexposed(endpoint, is_deleted) => {
+                Measured::Unexposed { endpoint, is_deleted } => {
                     exporter.endpoints.remove(&Some(endpoint));
                     if is_deleted {
                         Rc::make_mut(&mut journal.targets)

@@ -6,7 +6,7 @@ use netsplit_sim::composite::Composite;
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{NodeLabel, Note, Tone};
 use netsplit_sim::text;
-use netsplit_sim::view::{Body, Detail, Item, NodeView};
+use netsplit_sim::view::{TableRow, Body, Detail, Item, NodeView};
 
 use super::process::Process;
 
@@ -30,30 +30,26 @@ pub(super) fn observe(process: &Process, status: &NodeStatus, detail: Detail) ->
     match process {
         _ if detail == Detail::Dot => {}
         Process::App(app) => {
-            view.items.push(Item::Fact("prometheus-counter", app.metrics.requests().to_string()))
+            view.items.push(Item::fact("prometheus-counter", app.metrics.requests().to_string()))
         }
         Process::Server(server) => {
             view.caption = text!("phrase-prometheus-samples", samples = server.store.sample_count());
             if status.up {
-                view.items.push(Item::Fact("prometheus-last-scrape", server.scrape_start.0.to_string()));
+                view.items.push(Item::fact("prometheus-last-scrape", server.scrape_start.0.to_string()));
                 let remaining = server.scrape_due.saturating_sub(status.elapsed);
-                view.items.push(Item::Timer(
-                    "prometheus-next-scrape",
-                    remaining,
-                    server.config.scrape_interval,
-                ));
+                view.items.push(Item::Timer { label: "prometheus-next-scrape", remaining, total: server.config.scrape_interval });
             }
             if detail == Detail::Full {
                 view.items
-                    .push(Item::Fact("prometheus-stored-series", server.store.series().count().to_string()));
+                    .push(Item::fact("prometheus-stored-series", server.store.series().count().to_string()));
                 let rows = server.health.iter().map(|(target, is_up)| {
-                    (target.get("instance").to_owned(), u8::from(*is_up).to_string(), 0)
+                    TableRow { name: target.get("instance").to_owned(), value: u8::from(*is_up).to_string(), hue: 0 }
                 });
-                view.items.push(Item::Table("prometheus-targets", rows.collect()));
+                view.items.push(Item::Table { label: "prometheus-targets", rows: rows.collect() });
             }
         }
         Process::Alertmanager(manager) => {
-            view.items.push(Item::Fact("prometheus-alerts", manager.alert_count().to_string()))
+            view.items.push(Item::fact("prometheus-alerts", manager.alert_count().to_string()))
         }
         Process::Client(_) | Process::Exporter(_) => {}
     }

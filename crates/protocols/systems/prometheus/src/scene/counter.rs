@@ -1,9 +1,9 @@
 //! The chart of the counter that a request rate is computed from.
 
-use netsplit_sim::scene::{Curve, Graph, Tracks, count};
+use netsplit_sim::scene::{GraphLevel, CurveKind, Curve, Graph, Tracks, count};
 use netsplit_sim::text;
 
-use super::{DROP_HUE, SAMPLE_HUE};
+use super::graph::curve_points;
 use crate::monitoring::metrics::REQUESTS;
 use crate::monitoring::{Monitor, RuleKind};
 use crate::reality::Reality;
@@ -24,14 +24,14 @@ pub(super) fn graph(board: &Tracks, monitor: &Monitor<'_>, reality: &Reality) ->
 
     let peak = actual.iter().chain(&samples).fold(1.0, |peak, (_, value)| value.max(peak));
     let mut graph = Graph::default();
-    graph.levels.extend([0.0, peak].map(|value| (value, count(value as u64))));
-    graph.curves.push(Curve::new("", String::new(), vec![actual]).is_area(true));
-    let segments = samples.chunk_by(|a, b| b.0 - a.0 <= step).map(<[_]>::to_vec).collect();
-    graph.curves.push(Curve::new("counter", name, segments).hue(SAMPLE_HUE));
+    graph.levels.extend([0.0, peak].map(|value| GraphLevel { value, label: count(value as u64) }));
+    graph.curves.push(Curve::new("", String::new(), vec![curve_points(&actual)]).is_area(true));
+    let segments = samples.chunk_by(|a, b| b.0 - a.0 <= step).map(curve_points).collect();
+    graph.curves.push(Curve::new("counter", name, segments).kind(CurveKind::Measurement));
     if let Some(drop) = samples.windows(2).rfind(|pair| pair[1].1 < pair[0].1) {
         let (from, to) = (count(drop[0].1 as u64), count(drop[1].1 as u64));
         let label = text!("scene-prometheus-drop", from = from, to = to);
-        graph.curves.push(Curve::new("drop", label, vec![drop.to_vec()]).hue(DROP_HUE));
+        graph.curves.push(Curve::new("drop", label, vec![curve_points(drop)]).kind(CurveKind::Highlight));
     }
     graph
 }

@@ -1,9 +1,10 @@
 //! The board's line chart: the result of the panel's query, over the true series.
 
-use netsplit_sim::scene::{Counter, Curve, Graph, Tone, Tracks, decimal, duration};
+use netsplit_sim::time::Nanos;
+use netsplit_sim::scene::{GraphLevel, CurvePoint, CurveKind, Counter, Curve, Graph, Tone, Tracks, decimal, duration};
 use netsplit_sim::{Simulation, text};
 
-use super::{SAMPLE_HUE, counter};
+use super::counter;
 use crate::monitoring::{Monitor, seconds};
 use crate::reality::Reality;
 
@@ -35,6 +36,10 @@ fn round_up(value: f64) -> f64 {
     [0.0].into_iter().chain(candidates).find(|round| *round >= value * 0.999).unwrap_or(value)
 }
 
+pub(super) fn curve_points(samples: &[(Nanos, f64)]) -> Vec<CurvePoint> {
+ samples.iter().map(|&(position, value)| CurvePoint { position, value }).collect()
+}
+
 /// Adds the chart to the board, and returns the latest values of the dashboard and of reality.
 pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality) -> [Counter; 2] {
     let config = monitor.settings();
@@ -47,7 +52,7 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality) 
     let actual = truth.last().map(|(_, value)| *value);
     if let Some(&(time, _)) = truth.last() {
         let label = text!("scene-prometheus-reality-is", value = format(actual), time = duration(time));
-        graph.curves.push(Curve::new("reality", label, vec![truth]).is_area(true));
+        graph.curves.push(Curve::new("reality", label, vec![curve_points(&truth)]).is_area(true));
     }
 
     // The page's panel explains an invalid query.
@@ -66,16 +71,16 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality) 
     if let [line] = lines.as_slice()
         && step > config.scrape_interval
     {
-        let bar = |&(at, value): &(u64, f64)| vec![(at.saturating_sub(step), value), (at, value)];
+        let bar = |&(at, value): &(u64, f64)| vec![CurvePoint { position: at.saturating_sub(step), value }, CurvePoint { position: at, value }];
         let bars = line.points.iter().map(bar).collect();
-        graph.curves.push(Curve::new("", String::new(), bars).hue(SAMPLE_HUE).is_area(true));
+        graph.curves.push(Curve::new("", String::new(), bars).kind(CurveKind::Measurement).is_area(true));
     }
-    graph.curves.push(Curve::new("dashboard", label, segments.map(<[_]>::to_vec).collect()).hue(SAMPLE_HUE));
+    graph.curves.push(Curve::new("dashboard", label, segments.map(curve_points).collect()).kind(CurveKind::Measurement));
 
-    let values = || graph.curves.iter().flat_map(|curve| &curve.segments).flatten().map(|(_, value)| *value);
+    let values = || graph.curves.iter().flat_map(|curve| &curve.segments).flatten().map(|CurvePoint { value, .. }| *value);
     let (low, high) = (-round_up(-values().fold(0.0, f64::min)), round_up(values().fold(0.0, f64::max)));
     let high = if high > 0.0 && panel.truth != "error_ratio" { high } else { high.max(1.0) };
-    let level = |value: f64| (value, format(Some(value)));
+    let level = |value: f64| GraphLevel { value, label: format(Some(value)) };
     graph.levels.push(level(low));
     if panel.query.contains("histogram_quantile") {
         let bounds = config
@@ -84,9 +89,9 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality) 
             .map(|bound| seconds(*bound))
             .filter(|bound| (high / 8.0..=high).contains(bound));
         graph.levels.extend(
-            bounds.map(|bound| (bound, text!("scene-prometheus-bucket", bound = format(Some(bound))))),
+            bounds.map(|bound| GraphLevel { value: bound, label: text!("scene-prometheus-bucket", bound = format(Some(bound))) }),
         );
-        graph.levels.push((high, String::new()));
+        graph.levels.push(GraphLevel { value: high, label: String::new() });
     } else {
         graph.levels.push(level(high));
     }

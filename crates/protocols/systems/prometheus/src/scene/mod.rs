@@ -4,7 +4,7 @@ mod counter;
 mod graph;
 mod rows;
 
-use netsplit_sim::scene::{
+use netsplit_sim::scene::{AxisTick, 
     Board, Chip, Counter, Fill, Flow, Group, NodeLabel, Note, Scene, SceneContext, Tone, Tracks, count,
     decimal, duration,
 };
@@ -17,8 +17,6 @@ use crate::monitoring::{Monitor, view};
 
 /// The color of everything that Prometheus has stored or computed.
 const SAMPLE_HUE: u32 = 1;
-/// The color of a counter's drop.
-const DROP_HUE: u32 = 2;
 /// The board shows a whole run if it has at most this many scrapes, and otherwise the latest ones.
 const VISIBLE_SCRAPES: u64 = 30;
 /// With more instances, the lines to Prometheus would hide each other.
@@ -109,12 +107,12 @@ fn app_state(app: &App, clock: Nanos, shows_latency: bool) -> Note {
 }
 
 /// Labels the axis at multiples of the scrape interval.
-fn ticks(board: &Tracks, scrape_interval: Nanos) -> Vec<(Nanos, String)> {
+fn ticks(board: &Tracks, scrape_interval: Nanos) -> Vec<AxisTick> {
     let step = ((board.to - board.from) / 10).max(1).next_multiple_of(scrape_interval);
     let label = |at: Nanos| match at {
         0 => count(0),
         _ if step.is_multiple_of(MINUTE) => format!("{} min", at / MINUTE),
         _ => duration(at),
     };
-    (board.from.div_ceil(step)..=board.to / step).map(|index| (index * step, label(index * step))).collect()
+    (board.from.div_ceil(step)..=board.to / step).map(|index| AxisTick { position: index * step, label: label(index * step) }).collect()
 }

@@ -23,8 +23,8 @@ fn a_counter_that_falls_is_drawn_falling() {
     for (name, second, expected) in [("restart", 61, [30, 45]), ("sum-before-rate", 211, [195, 210])] {
         let graph = &board(name, second).graphs[1];
         let drop = &graph.curves.iter().find(|curve| curve.id == "drop").unwrap().segments[0];
-        assert_eq!([drop[0].0, drop[1].0], expected.map(|second| second * 1_000_000_000));
-        assert!(drop[1].1 < drop[0].1);
+        assert_eq!([drop[0].position, drop[1].position], expected.map(|second| second * 1_000_000_000));
+        assert!(drop[1].value < drop[0].value);
     }
 }
 

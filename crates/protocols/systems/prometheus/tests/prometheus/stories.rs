@@ -42,7 +42,7 @@ fn the_rate_of_a_sum_invents_requests() {
 #[test]
 fn percentiles_cannot_be_averaged() {
     let (run, fixed) = runs("average-percentiles");
-    assert_eq!([0, 1].map(|app| inspect_node(&run, app).facts[0].1.clone()), ["9900", "100"]);
+    assert_eq!([0, 1].map(|app| inspect_node(&run, app).facts[0].value.clone()), ["9900", "100"]);
     assert_eq!((panel(&run, 90), panel(&fixed, 90)), (Some(0.505), Some(0.01)));
 }
 

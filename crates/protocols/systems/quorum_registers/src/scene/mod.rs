@@ -10,7 +10,7 @@ mod operations;
 use netsplit_parts::client::Client;
 use netsplit_parts::followed_key::FollowedKey;
 use netsplit_parts::names::{format_key, format_value};
-use netsplit_sim::scene::{
+use netsplit_sim::scene::{ReplicaState, 
     Board, Counter, Group, NodeLabel, Note, Outline, Scene, SceneContext, Tone, decimal,
 };
 use netsplit_sim::text;
@@ -166,7 +166,7 @@ impl Register<'_> {
 
     fn counters(&self, nodes: &[(usize, &Server)]) -> Vec<Counter> {
         let copies = self.servers[0].replicas().len() as u32;
-        let replicas = (0..copies).map(|node| (node, !self.is_stale(node)));
+        let replicas = (0..copies).map(|node| ReplicaState { node, is_current: !self.is_stale(node) });
         let (reads, missed) = nodes
             .iter()
             .fold((0, 0), |sum, (_, server)| (sum.0 + server.checked_reads, sum.1 + server.missed_writes));

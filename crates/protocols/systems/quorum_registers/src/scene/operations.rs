@@ -81,7 +81,7 @@ impl Recent {
         for (index, node) in nodes {
             let elapsed = context.status(*index as u32).elapsed;
             let open = node.open.values().filter(|open| open.request.operation.key == key);
-            let completed = node.completed.0.0.iter().filter(|record| record.operation.key == key).cloned();
+            let completed = node.completed.0.iter().filter(|record| record.operation.key == key).cloned();
             let all = completed.chain(open.rev().take(CAPACITY).map(|open| open.record(elapsed)));
             records.extend(all.map(|record| record.in_true_time(context.now().saturating_sub(elapsed))));
         }

@@ -6,7 +6,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
-use netsplit_sim::network::{LatencyOverride, Profile, Transport};
+use netsplit_sim::network::{DirectedLink, LatencyOverride, Profile, Transport};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
@@ -34,7 +34,7 @@ fn single_client(read_share: f64) -> Workload {
 /// The indexes of the `Quorum` message kinds, which follow the client kinds: R, S, W, A.
 const KINDS: [u8; 4] = [2, 3, 4, 5];
 
-/// A one-way delay that is different for each message kind and replica (ns).
+/// A one-way delay that is different for each message kind and replica.
 fn one_way_delay(kind: usize, copy: u32) -> Nanos {
     const DELAYS_MS: [[u64; 7]; 4] = [
         [9, 3, 17, 5, 40, 2, 23],
@@ -60,7 +60,7 @@ fn costs(setup: &mut Setup) -> (Vec<Nanos>, f64) {
                 .network
                 .profiles
                 .push(Profile { latency_overrides: kinds.map(latency_override).to_vec(), ..profile });
-            setup.network.by_link.insert((from, to), setup.network.profiles.len() as u16 - 1);
+            setup.network.by_link.insert(DirectedLink { from, to }, setup.network.profiles.len() as u16 - 1);
         }
     }
     let mut sim = cluster(setup);
@@ -70,8 +70,8 @@ fn costs(setup: &mut Setup) -> (Vec<Nanos>, f64) {
     sim.drain(&mut observations);
     for Observation { time, kind: what, .. } in observations {
         match what {
-            ObservationKind::Invoke(..) => began = time,
-            ObservationKind::Complete(_, Outcome::Ok(_), _) => latencies.push(time - began),
+            ObservationKind::Invoke { .. } => began = time,
+            ObservationKind::Complete { outcome: Outcome::Ok(_), .. } => latencies.push(time - began),
             _ => {}
         }
     }
@@ -174,10 +174,10 @@ fn staleness_of_random_quorums_matches_the_formula() {
         let (mut written, mut reads, mut missed) = (Vec::new(), 0_u32, [0_u32; 4]);
         for Observation { kind, .. } in observations {
             match kind {
-                ObservationKind::Invoke(operation, _) if operation.function == Function::Write => {
+                ObservationKind::Invoke { operation, .. } if operation.function == Function::Write => {
                     written.push(operation.value)
                 }
-                ObservationKind::Complete(_, Outcome::Ok(value), _) if written.len() > 100 => {
+                ObservationKind::Complete { outcome: Outcome::Ok(value), .. } if written.len() > 100 => {
                     // Writes return no value.
                     let Some(value) = value else { continue };
                     let behind = written.iter().rev().position(|known| *known == value).expect("written");
@@ -227,8 +227,8 @@ fn run_with_faults(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (bool
     for Observation { node, kind: what, .. } in observations {
         match what {
             ObservationKind::Violation(violation) => tags_fell |= violation.invariant == "tags_rise",
-            ObservationKind::Invoke(operation, _) => open.push((node, operation)),
-            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
+            ObservationKind::Invoke { operation, .. } => open.push((node, operation)),
+            ObservationKind::Complete { number, outcome: Outcome::Ok(_), .. } => {
                 answered += 1;
                 let invoked =
                     open.iter().find(|(client, operation)| (*client, operation.number) == (node, number));

@@ -144,7 +144,7 @@ fn consumer_state(snapshot: &Snapshot<'_>, node: u32, consumer: &Consumer) -> No
         return Note::new(text!("scene-rabbitmq-acks-blocked"), Tone::Bad);
     }
     match (consumer.session, consumer.work, snapshot.hoarded_work(node, consumer)) {
-        (None, ..) => match consumer.crashed_on.0 {
+        (None, ..) => match *consumer.crashed_on {
             Some(message) => Note::new(text!("scene-rabbitmq-crashed-on", message = message), Tone::Bad),
             None => text!("scene-rabbitmq-not-subscribed").into(),
         },

@@ -60,7 +60,7 @@ fn one_schedule() {
     if let Some(seed) = env_var("SEED").and_then(|seed| seed.parse::<u64>().ok()) {
         let variant = env_var("VARIANT").map_or(&VARIANTS[0], |name| variant(&name));
         let wanted = env_var("BROKEN").unwrap_or_default();
-        let bug = planted_bugs().iter().find(|(id, _)| *id == wanted).map_or("none", |(id, _)| id);
+        let bug = planted_bugs().iter().find(|id| **id == wanted).map_or("none", |id| id);
         if let Err(error) = run_random_schedule(seed, variant, bug) {
             panic!("{error}");
         }
@@ -68,7 +68,7 @@ fn one_schedule() {
 }
 
 /// Raft's planted bugs. The first entry is `none`.
-fn planted_bugs() -> &'static [(&'static str, &'static str)] {
+fn planted_bugs() -> &'static [&'static str] {
     let param = RAFT.params.iter().find(|param| param.id == "broken").expect("declared");
     let Kind::Choice(options) = param.kind else { panic!("a choice") };
     options
@@ -161,7 +161,7 @@ fn a_leader_that_rewrites_its_log_is_reported() {
             1 => replica.log.replace(last - 1, &[other]),
             _ => {
                 replica.truncated += 1;
-                replica.lowest_changed_index = last;
+                replica.lowest_changed_index = Some(last);
             }
         }
         observer.run(&mut sim, 6 * SECOND, |_| false);

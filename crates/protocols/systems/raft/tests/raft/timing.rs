@@ -7,7 +7,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{ObservationKind, Outcome};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::network::{DirectedLink, Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
@@ -46,8 +46,8 @@ fn cluster_with_delays(syncs: &[u64], latencies: &[u64], settings: &[(&str, Sett
     for (follower, latency) in (1u32..).zip(latencies) {
         setup.network.profiles.push(constant(*latency));
         let index = setup.network.profiles.len() as u16 - 1;
-        setup.network.by_link.insert((0, follower), index);
-        setup.network.by_link.insert((follower, 0), index);
+        setup.network.by_link.insert(DirectedLink { from: 0, to: follower }, index);
+        setup.network.by_link.insert(DirectedLink { from: follower, to: 0 }, index);
     }
     let mut sim = raft::cluster(&setup);
     sim.run(2 * SECOND, u64::MAX);
@@ -78,7 +78,7 @@ fn measure_operation(sim: &mut Raft, function: u64) -> (Nanos, usize) {
     let count = |sim: &dyn Simulation| sim.core().trace.iter().filter(between).count();
     let messages = count(sim) - count(quiet.as_ref());
     let observations = engine::observations(sim);
-    let done = |kind: &ObservationKind| matches!(kind, ObservationKind::Complete(_, Outcome::Ok(_), _));
+    let done = |kind: &ObservationKind| matches!(kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. });
     let end = observations
         .iter()
         .find(|observation| done(&observation.kind) && observation.time >= start)

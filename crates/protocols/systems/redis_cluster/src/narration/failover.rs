@@ -81,7 +81,7 @@ impl Survey<'_> {
         let delay = Reason::blocking(Text::new("why-redis-cluster-delay"));
         let Some(candidacy) = &replica.candidacy else { return delay.by([replica.id]) };
         if candidacy.epoch.is_none() {
-            let start = candidacy.scheduled_at.0;
+            let start = *candidacy.scheduled_at;
             let limit = candidacy.request_at.saturating_sub(start);
             return delay.timer(replica.id, self.context.since(replica.id, start), limit);
         }

@@ -182,7 +182,7 @@ fn counters(cluster: &Cluster<'_>, any_server: &Server) -> Vec<Counter> {
     let sum =
         |counter: &dyn Fn(&Server) -> u64| cluster.servers.iter().map(|server| counter(server)).sum::<u64>();
     let (discarded, stranded) =
-        (sum(&|server| server.discarded.0), sum(&|server| cluster.stranded_writes(server)));
+        (sum(&|server| *server.discarded), sum(&|server| cluster.stranded_writes(server)));
     // With WAIT, no client was told that these writes succeeded.
     let tone = |tone: Tone| if any_server.plan.config.wait > 0 { Tone::Normal } else { tone };
     let writes = if cluster.context.lost_writes > 0 {

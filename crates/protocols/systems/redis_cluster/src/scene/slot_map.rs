@@ -1,7 +1,7 @@
 //! The board that shows which hash slots each server holds.
 
 use netsplit_parts::followed_key::FollowedKey;
-use netsplit_sim::scene::{
+use netsplit_sim::scene::{AxisTick, TransferRows, 
     Board, Bracket, Chip, Fill, Header, Note, Scene, Span as Bar, Tone, Track, Tracks, Transfer, count,
 };
 use netsplit_sim::text;
@@ -21,7 +21,7 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, followed: &Fol
         tracks.subtitle = text!("scene-redis-asynchronous");
     }
     tracks.ticks =
-        (0..=4).map(|quarter| quarter * u64::from(SLOTS) / 4).map(|slot| (slot, count(slot))).collect();
+        (0..=4).map(|quarter| quarter * u64::from(SLOTS) / 4).map(|slot| AxisTick { position: slot, label: count(slot) }).collect();
     tracks.rows = cluster.servers.iter().map(|server| row(cluster, server)).collect();
     tracks.brackets = brackets(cluster);
     let slot = cluster.servers.first().map_or(0, |server| u64::from(server.plan.slot_of(followed.key)));
@@ -38,7 +38,7 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, followed: &Fol
             };
             let ((from, to), hue) = (extent(span), cluster.shard_number(server));
             tracks.rows[target].push(Bar::bar(from, to).id("migrating").hue(hue).fill(Fill::Pending));
-            tracks.transfers.push(Transfer::new((source, target), from, to).hue(hue));
+            tracks.transfers.push(Transfer::new(TransferRows { source, target }, from, to).hue(hue));
         }
     }
     scene.board = Some(Board::KeySpace(tracks));
@@ -77,7 +77,7 @@ fn refusal(server: &Server) -> String {
 
 fn row_note(cluster: &Cluster<'_>, server: &Server) -> Note {
     let is_unacknowledged = server.plan.config.wait > 0;
-    match (cluster.stranded_writes(server), server.discarded.0) {
+    match (cluster.stranded_writes(server), *server.discarded) {
         (0, 0) => Note::default(),
         (0, writes) if is_unacknowledged => text!("scene-redis-dropped", count = writes).into(),
         (0, writes) => Note::new(text!("scene-redis-lost", count = writes), Tone::Bad),

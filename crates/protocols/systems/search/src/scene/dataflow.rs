@@ -1,7 +1,7 @@
 //! The board that follows one search from the root to the shards and on to its result.
 
 use netsplit_parts::names::format_key;
-use netsplit_sim::scene::{
+use netsplit_sim::scene::{TaskIndex, 
     Board, Chip, Dataflow, Edge, Fill, Header, Phase, Scene, SceneContext, Tone, duration,
 };
 use netsplit_sim::time::{MILLISECOND, Nanos};
@@ -42,7 +42,7 @@ impl<'a> Progress<'a> {
             age: now.saturating_sub(search.began),
             outcome: Outcome::Running,
         });
-        let Some(latest) = &root.latest.0 else { return running };
+        let Some(latest) = &*root.latest else { return running };
         let is_incomplete = latest.shards.iter().any(|part| !part.answered);
         let lingers = now < latest.ended_at + LINGER;
         match running {
@@ -103,7 +103,7 @@ pub(super) fn add_board(
         gather.push(result_chip(progress).id("result"));
     }
     let edges = tasks.iter().enumerate().flat_map(|(index, task)| {
-        [Edge::new((0, 0), (1, index), true), Edge::new((1, index), (2, 0), task.fill == Fill::Solid)]
+        [Edge::new(TaskIndex { phase: 0, index: 0 }, TaskIndex { phase: 1, index }, true), Edge::new(TaskIndex { phase: 1, index }, TaskIndex { phase: 2, index: 0 }, task.fill == Fill::Solid)]
     });
     let edges = edges.collect();
     let phases = vec![
@@ -125,7 +125,7 @@ pub(super) fn add_board(
 
 /// Returns one task per query to the slowest shards, and one that summarizes the other shards.
 fn shard_tasks(root: &Root, progress: &Progress<'_>, context: &SceneContext<'_>) -> Vec<Chip> {
-    let response_time = |shard: &u32| progress.shards[*shard as usize].response.0.map(|(_, time)| time);
+    let response_time = |shard: &u32| progress.shards[*shard as usize].response.map(|(_, time)| time);
     let mut shards: Vec<u32> = (0..progress.shards.len() as u32).collect();
     let mut others = Vec::new();
     if shards.len() > MAX_SHARD_TASKS {
@@ -167,7 +167,7 @@ fn query_task(root: &Root, progress: &Progress<'_>, leaf: u32, context: &SceneCo
         Hedge::Off => "failover",
         Hedge::Hedged | Hedge::Tied => "hedged",
     };
-    let (state, time, fill, tone) = match part.response.0 {
+    let (state, time, fill, tone) = match *part.response {
         Some((winner, time)) if winner == leaf => ("answered", time, Fill::Solid, Tone::Normal),
         _ if !context.is_up(node) => ("down", 0, Fill::Lost, Tone::Normal),
         _ if part.outstanding & bit == 0 => ("dropped", 0, Fill::Missing, Tone::Normal),

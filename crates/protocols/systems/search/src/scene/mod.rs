@@ -60,7 +60,7 @@ fn add_latency_board(scene: &mut Scene, root: &Root, context: &SceneContext<'_>)
     let now = context.status(Plan::ROOT.0).elapsed;
     let oldest =
         root.searches.values().next().map(|search| OpenRequest::new(now.saturating_sub(search.began), None));
-    let latencies = Vec::from(root.latencies.0.clone());
+    let latencies = Vec::from((*root.latencies).clone());
     scene.board = Some(Board::Clocks(latency_board::board(latencies, oldest, &root.plan.config.service)));
     scene.legend = latency_board::legend();
 }
@@ -94,7 +94,7 @@ fn leaf_state(root: &Root, leaf: u32, is_straggler: bool, context: &SceneContext
 }
 
 fn counters(root: &Root, context: &SceneContext<'_>) -> Vec<Counter> {
-    let mut latencies = Vec::from(root.latencies.0.clone());
+    let mut latencies = Vec::from((*root.latencies).clone());
     small::sort(&mut latencies);
     let percentile = |percent: usize| {
         let rank = (latencies.len() * percent).div_ceil(100);

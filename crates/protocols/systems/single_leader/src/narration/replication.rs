@@ -76,7 +76,7 @@ impl Snapshot<'_, '_> {
         };
         let is_waiting = leader.pending_writes.keys().next().is_some_and(|oldest| *oldest <= leader.durable);
         if rules.fallback > 0 && is_waiting {
-            let elapsed = self.context.since(me, leader.waiting_since.0);
+            let elapsed = self.context.since(me, *leader.waiting_since);
             let wait = wait("why-single-leader-semi-sync").timer(me, elapsed, rules.fallback);
             return Some(about_fallback(wait, rules));
         }

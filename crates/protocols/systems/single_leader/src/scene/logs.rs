@@ -39,7 +39,7 @@ pub(super) fn legend(snapshot: &Snapshot<'_>) -> Vec<Chip> {
 /// Returns the entries that a server has dropped recently.
 pub(super) fn discarded<'a>(snapshot: &Snapshot<'_>, server: &'a Server) -> Option<&'a Discarded> {
     let elapsed = snapshot.context.status(server.me.0).elapsed;
-    server.discarded.0.as_ref().filter(|discarded| elapsed < discarded.at + DISCARDED_FOR)
+    server.discarded.as_ref().filter(|discarded| elapsed < discarded.at + DISCARDED_FOR)
 }
 
 fn log_row(snapshot: &Snapshot<'_>, server: &Server) -> Track {

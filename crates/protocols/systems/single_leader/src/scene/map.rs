@@ -43,7 +43,7 @@ fn replication_mode(server: &Server) -> String {
 
 fn server_label(snapshot: &Snapshot<'_>, server: &Server) -> NodeLabel {
     let is_down = !snapshot.context.is_up(server.me.0);
-    if !(server.leads() || is_down && (server.was_leader || server.crashed_as_leader.0)) {
+    if !(server.leads() || is_down && (server.was_leader || *server.crashed_as_leader)) {
         return NodeLabel::new(server.me.0, text!("scene-sl-follower"))
             .state(follower_state(snapshot, server));
     }
@@ -66,7 +66,7 @@ fn has_failed_over(snapshot: &Snapshot<'_>) -> bool {
 }
 
 fn follower_state(snapshot: &Snapshot<'_>, server: &Server) -> Note {
-    let silence = snapshot.context.status(server.me.0).elapsed.saturating_sub(server.last_heartbeat.0);
+    let silence = snapshot.context.status(server.me.0).elapsed.saturating_sub(*server.last_heartbeat);
     match server.leader {
         _ if server.poll.is_some() => Note::new(text!("scene-sl-polling"), Tone::Waiting),
         None => Note::new(text!("scene-sl-no-leader"), Tone::Waiting),
@@ -138,7 +138,7 @@ fn read_anomaly(snapshot: &Snapshot<'_>, node: NodeId, client: &Client) -> Optio
         return None;
     }
     let is_stale = snapshot.newest.values.get(&read.key) != Some(&value)
-        && snapshot.servers.iter().any(|server| server.stale_read.0 == Some((node, read.number)));
+        && snapshot.servers.iter().any(|server| *server.stale_read == Some((node, read.number)));
     let is_dirty = snapshot.leaders().any(|leader| {
         let mut writes = leader.pending_writes.values().map(|request| request.operation);
         writes.any(|write| (write.key, write.value) == (read.key, value))

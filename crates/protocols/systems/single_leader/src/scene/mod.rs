@@ -132,7 +132,7 @@ fn acknowledged(server: &Server) -> u64 {
 
 /// The positions of the writes that a server has acknowledged and that no other server has.
 fn uncopied(snapshot: &Snapshot<'_>, server: &Server) -> Range<u64> {
-    let end = server.last_acknowledged.0;
+    let end = *server.last_acknowledged;
     let others = snapshot.servers.iter().filter(|other| other.me != server.me);
     let copied = others.map(|other| common_prefix(server, other)).max().unwrap_or(0);
     copied.min(end)..end

@@ -232,7 +232,7 @@ fn the_chart_of_lost_writes_ends_at_the_number_in_the_verdict() {
         let experiment = documents::run(&document);
         let charts = experiment.time_series().charts();
         let chart = charts.iter().find(|chart| chart.id == "lost_writes").expect("a chart");
-        let last = chart.lines[0].1.iter().flatten().last().expect("a value");
+        let last = chart.lines[0].values.iter().flatten().last().expect("a value");
         assert!(lost_writes(&experiment) > 10);
         assert_eq!(last.round() as u64, lost_writes(&experiment));
     }

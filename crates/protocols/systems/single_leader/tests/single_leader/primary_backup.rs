@@ -8,7 +8,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{ObservationKind, Outcome};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::network::{DirectedLink, Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_system_single_leader::SYSTEM;
@@ -38,7 +38,7 @@ fn cut_off_primary(id: &str, seed: u64) -> (f64, usize) {
     let observations = engine::observations(&mut *sim);
     let loss_notes = observations
         .iter()
-        .filter(|o| matches!(&o.kind, ObservationKind::Note(text, true) if text.id == "sl-lost-write"));
+        .filter(|o| matches!(&o.kind, ObservationKind::Note { text, is_notable: true } if text.id == "sl-lost-write"));
     (engine::metric(&*sim, "lost_writes"), loss_notes.count())
 }
 
@@ -81,14 +81,14 @@ fn a_synchronous_write_takes_exactly_the_predicted_time() {
     setup.network = Network::uniform(constant(5));
     setup.network.profiles.extend([constant(7), constant(11)]);
     for (backup, profile) in [(1, 1), (2, 2)] {
-        setup.network.by_link.insert((0, backup), profile);
-        setup.network.by_link.insert((backup, 0), profile);
+        setup.network.by_link.insert(DirectedLink { from: 0, to: backup }, profile);
+        setup.network.by_link.insert(DirectedLink { from: backup, to: 0 }, profile);
     }
     let mut sim = (algorithm.build)(&setup);
     let operation = Action { id: "operation".to_owned(), node: Some(NodeId(3)), args: vec![1, 1, 5] };
     sim.schedule_action(2 * SECOND + 1, operation);
     sim.run(3 * SECOND, u64::MAX);
     let observations = engine::observations(&mut *sim);
-    let end = observations.iter().find(|o| matches!(o.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+    let end = observations.iter().find(|o| matches!(o.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. }));
     assert_eq!(end.map(|o| o.time - 2 * SECOND - 1), Some((5 + 2 * 11 + 1 + 5) * MILLISECOND));
 }

@@ -9,7 +9,7 @@ use netsplit_sim::Simulation;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::network::{DirectedLink, Network, Profile, Transport};
 use netsplit_sim::node::{Action, NodeId};
 use netsplit_sim::small::Set;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -47,8 +47,8 @@ fn costs(mut setup: Setup) -> Vec<(Nanos, usize)> {
     sim.drain(&mut observations);
     for Observation { time, kind, .. } in observations {
         match kind {
-            ObservationKind::Invoke(..) => began = time,
-            ObservationKind::Complete(_, outcome, _) => {
+            ObservationKind::Invoke { .. } => began = time,
+            ObservationKind::Complete { outcome, .. } => {
                 assert!(matches!(outcome, Outcome::Ok(_)), "{outcome:?}");
                 let sent = |sent: Nanos| (began..began + SECOND).contains(&sent);
                 let records = sim.core().trace.iter();
@@ -124,7 +124,7 @@ fn a_write_waits_for_the_fastest_followers_or_for_the_first() {
         let mut setup = baseline().nodes(4).params(&params).build();
         let far = Profile::new(Distribution::Constant(5 * HOP), Transport::Stream);
         setup.network.profiles.push(far);
-        for link in [(0, 1), (1, 0)] {
+        for link in [DirectedLink::new(0, 1), DirectedLink::new(1, 0)] {
             setup.network.by_link.insert(link, 1);
         }
         let all = costs(setup);
@@ -172,17 +172,17 @@ fn run_with_random_faults(seed: u64, kinds: &[&str], params: Params<'_>) -> RunS
     let mut last = None;
     for Observation { time, node, kind, .. } in observations {
         match kind {
-            ObservationKind::Invoke(operation, _) if operation.function == Function::Write => {
+            ObservationKind::Invoke { operation, .. } if operation.function == Function::Write => {
                 writes.push(((node.0, operation.number), operation.value));
                 open.add((node.0, operation.number));
             }
-            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
+            ObservationKind::Complete { number, outcome: Outcome::Ok(_), .. } => {
                 summary.answered += usize::from(time > 32 * SECOND);
                 if open.contains(&(node.0, number)) {
                     done.push((node.0, number));
                 }
             }
-            ObservationKind::Note(text, true) if text.id == "sl-takes-over" => {
+            ObservationKind::Note { text, is_notable: true } if text.id == "sl-takes-over" => {
                 summary.failovers += usize::from(last != Some(node));
                 last = Some(node);
             }
@@ -265,7 +265,7 @@ fn a_client_reads_its_own_write_at_a_follower_if_that_waits_for_it() {
         sim.run(2 * SECOND, u64::MAX);
         let observations = engine::observations(&mut sim);
         let answers = observations.iter().filter_map(|o| match &o.kind {
-            ObservationKind::Complete(_, Outcome::Ok(value), _) => Some(*value),
+            ObservationKind::Complete { outcome: Outcome::Ok(value), .. } => Some(*value),
             _ => None,
         });
         assert_eq!(answers.collect::<Vec<_>>(), [None, expected], "{reads}");

@@ -5,8 +5,9 @@
 
 mod table;
 
+use netsplit_parts::process::diagram::{LaneEvent, LegendEntry};
 use netsplit_parts::process::{Host, Process, diagram};
-use netsplit_sim::scene::space_time::{
+use netsplit_sim::scene::space_time::{LanePoint, LaneSpan, 
     self, Arrow, Button, Delivery, Lane, Line, Region, Sample, SpaceTime, Symbol,
 };
 use netsplit_sim::scene::{Counter, Header, Scene, SceneContext, Tone};
@@ -26,7 +27,7 @@ const MAX_STEPS: usize = 10;
 /// The latest snapshot, and the events around it as `(lane, time, event)`.
 struct History {
     snapshot: u32,
-    events: Vec<(usize, Nanos, Event)>,
+    events: Vec<LaneEvent<Event>>,
 }
 
 fn dollars(amount: u32) -> String {
@@ -65,7 +66,7 @@ impl History {
     /// Iterates over the points of the cut, as `(lane, time, balance)`.
     fn cut(&self) -> impl Iterator<Item = (usize, Nanos, u32)> {
         self.events.iter().filter_map(|entry| match *entry {
-            (lane, at, Event::RecordBalance { snapshot, balance, .. }) if snapshot == self.snapshot => {
+            LaneEvent { lane, time: at, event: Event::RecordBalance { snapshot, balance, .. } } if snapshot == self.snapshot => {
                 Some((lane, at, balance))
             }
             _ => None,
@@ -73,17 +74,17 @@ impl History {
     }
 
     fn start(&self) -> Nanos {
-        let steps = self.events.iter().rev().filter(|(.., event)| {
+        let steps = self.events.iter().rev().filter(|LaneEvent { event, .. }| {
             matches!(event, Event::Pay { .. } | Event::Refuse { .. } | Event::RecordBalance { .. })
         });
-        let start = diagram::burst_start(steps.take(MAX_STEPS).map(|(_, at, _)| *at));
+        let start = diagram::burst_start(steps.take(MAX_STEPS).map(|LaneEvent { time: at, .. }| *at));
         let cut = || self.cut().map(|(_, at, _)| at);
         if cut().any(|at| at >= start) { cut().fold(start, Nanos::min) } else { start }
     }
 
     fn balance_before(&self, time: Nanos, lane: usize, account: &Account) -> u32 {
-        let later = self.events.iter().rev().filter(|(node, at, _)| *node == lane && *at >= time);
-        later.fold(account.balance, |balance, (.., event)| match event {
+        let later = self.events.iter().rev().filter(|LaneEvent { lane: node, time: at, .. }| *node == lane && *at >= time);
+        later.fold(account.balance, |balance, LaneEvent { event, .. }| match event {
             Event::Pay { amount, .. } => balance + amount,
             Event::Receive { transfer, .. } => balance - transfer.amount,
             _ => balance,
@@ -91,7 +92,7 @@ impl History {
     }
 
     fn add_refusals(&self, board: &mut SpaceTime) {
-        for &(lane, at, event) in &self.events {
+        for &LaneEvent { lane, time: at, event } in &self.events {
             if let Event::Refuse { amount, balance } = event {
                 let mark = space_time::Event::new(lane, at).symbol(Symbol::Ring).tone(Tone::Warning);
                 let label = text!("scene-snapshots-refused", amount = amount);
@@ -106,9 +107,9 @@ impl History {
         }
         let has_recorded = |host: &Host<Account>| host.process().recording(self.snapshot).is_some();
         let mut spans: Vec<_> =
-            hosts.iter().map(|host| (0, if has_recorded(host) { 0 } else { u64::MAX })).collect();
+            hosts.iter().map(|host| LaneSpan { first: 0, last: if has_recorded(host) { 0 } else { u64::MAX } }).collect();
         for (lane, at, balance) in self.cut() {
-            spans[lane].1 = after_transfers(at);
+            spans[lane].last = after_transfers(at);
             let event = space_time::Event::new(lane, after_transfers(at)).symbol(Symbol::Square).hue(CUT_HUE);
             board
                 .events
@@ -127,27 +128,27 @@ impl History {
         if hosts[0].process().has_fifo_links() {
             keep_in_order(&mut arrows);
         }
-        for (message, mut arrow) in arrows.into_iter().filter(|(_, arrow)| arrow.to.1 > board.from) {
-            let [from, to] = [arrow.from.0, arrow.to.0].map(|lane| context.name(lane as u32));
+        for (message, mut arrow) in arrows.into_iter().filter(|(_, arrow)| arrow.to.position > board.from) {
+            let [from, to] = [arrow.from.lane, arrow.to.lane].map(|lane| context.name(lane as u32));
             let Message::Transfer(transfer) = message else {
-                (arrow.from.1, arrow.to.1) = (after_transfers(arrow.from.1), after_transfers(arrow.to.1));
+                (arrow.from.position, arrow.to.position) = (after_transfers(arrow.from.position), after_transfers(arrow.to.position));
                 board.arrows.push(arrow.line(Line::Dashed).hue(MARKER_HUE).id(format!("{from}-marker-{to}")));
                 continue;
             };
             let (tone, is_after_cut) = self.classify(transfer, &arrow);
             // A transfer can share its time with the marker before it, or with the receiver's point on the cut.
-            let is_at_cut = self.cut().any(|(lane, at, _)| (lane, at) == arrow.to);
-            let is_sent_after_cut = transfer.sent_after.0 == self.snapshot;
+            let is_at_cut = self.cut().any(|(lane, position, _)| LanePoint { lane, position } == arrow.to);
+            let is_sent_after_cut = *transfer.sent_after == self.snapshot;
             if is_sent_after_cut {
-                arrow.from.1 += PAST_MARKER;
+                arrow.from.position += PAST_MARKER;
             }
             if is_after_cut && (is_at_cut || is_sent_after_cut) {
-                arrow.to.1 += PAST_MARKER;
+                arrow.to.position += PAST_MARKER;
             }
             let line = if tone == Tone::Normal { Line::Normal } else { Line::Bold };
             board
                 .events
-                .push(space_time::Event::new(arrow.from.0, arrow.from.1).symbol(Symbol::SmallDot).tone(tone));
+                .push(space_time::Event::new(arrow.from.lane, arrow.from.position).symbol(Symbol::SmallDot).tone(tone));
             board.arrows.push(
                 arrow.line(line).tone(tone).label(dollars(transfer.amount)).id(format!("{from}-pays-{to}")),
             );
@@ -160,11 +161,11 @@ impl History {
         let on_arrival = self
             .events
             .iter()
-            .filter(|(lane, at, _)| (*lane, *at) == arrow.to && arrow.delivery == Delivery::Arrived);
-        let mut events = on_arrival.map(|(.., event)| *event);
+            .filter(|it| it.point() == arrow.to && arrow.delivery == Delivery::Arrived);
+        let mut events = on_arrival.map(|LaneEvent { event, .. }| *event);
         let received_after = events.find_map(|event| match event {
             Event::Receive { from, transfer: other, received_after }
-                if (from.index(), other.sent_after.0) == (arrow.from.0, transfer.sent_after.0) =>
+                if (from.index(), *other.sent_after) == (arrow.from.lane, *transfer.sent_after) =>
             {
                 Some(received_after)
             }
@@ -174,7 +175,7 @@ impl History {
         let in_channel = matches!(events.next(), Some(Event::RecordTransfer { snapshot, .. }) if snapshot == self.snapshot);
         // The snapshot counts the money in the sender's balance, in the channel, or in the receiver's balance.
         let (at_sender, at_receiver) =
-            (transfer.sent_after.0 == self.snapshot, received_after < self.snapshot);
+            (*transfer.sent_after == self.snapshot, received_after < self.snapshot);
         let tone = match (at_sender, in_channel, at_receiver) {
             (true, false, false) | (false, false, true) => Tone::Normal,
             (false, true, false) => Tone::Warning,
@@ -188,9 +189,9 @@ impl History {
 fn keep_in_order(arrows: &mut [(Message, Arrow)]) {
     let mut last_arrivals = [[0; MAX_NODES]; MAX_NODES];
     for (_, arrow) in arrows.iter_mut().filter(|(_, arrow)| matches!(arrow.delivery, Delivery::InFlight(_))) {
-        let last = &mut last_arrivals[arrow.from.0][arrow.to.0];
-        *last = arrow.to.1.max(*last + 2);
-        arrow.to.1 = *last;
+        let last = &mut last_arrivals[arrow.from.lane][arrow.to.lane];
+        *last = arrow.to.position.max(*last + 2);
+        arrow.to.position = *last;
     }
 }
 
@@ -216,16 +217,12 @@ fn lane(node: u32, account: &Account, context: &SceneContext<'_>) -> Lane {
 fn legend(board: &SpaceTime) -> Vec<(Sample, String)> {
     let has_tone = |tone| board.arrows.iter().any(|arrow| arrow.tone == tone);
     diagram::legend(&[
-        (true, Sample::Event(Symbol::Square, CUT_HUE, Tone::Normal), "scene-snapshots-legend-records"),
-        (true, Sample::Arrow(Line::Dashed, MARKER_HUE, Tone::Normal), "scene-snapshots-legend-marker"),
-        (has_tone(Tone::Bad), Sample::Arrow(Line::Bold, 0, Tone::Bad), "scene-snapshots-legend-miscounted"),
-        (
-            has_tone(Tone::Warning),
-            Sample::Arrow(Line::Bold, 0, Tone::Warning),
-            "scene-snapshots-legend-channel",
-        ),
-        (true, Sample::Arrow(Line::Normal, 0, Tone::Normal), "scene-snapshots-legend-transfer"),
-        (true, Sample::Cut(CUT_HUE), "scene-snapshots-legend-cut"),
+        LegendEntry { is_needed: true, sample: Sample::Event(Symbol::Square, CUT_HUE, Tone::Normal), message: "scene-snapshots-legend-records" },
+        LegendEntry { is_needed: true, sample: Sample::Arrow(Line::Dashed, MARKER_HUE, Tone::Normal), message: "scene-snapshots-legend-marker" },
+        LegendEntry { is_needed: has_tone(Tone::Bad), sample: Sample::Arrow(Line::Bold, 0, Tone::Bad), message: "scene-snapshots-legend-miscounted" },
+        LegendEntry { is_needed: has_tone(Tone::Warning), sample: Sample::Arrow(Line::Bold, 0, Tone::Warning), message: "scene-snapshots-legend-channel" },
+        LegendEntry { is_needed: true, sample: Sample::Arrow(Line::Normal, 0, Tone::Normal), message: "scene-snapshots-legend-transfer" },
+        LegendEntry { is_needed: true, sample: Sample::Cut(CUT_HUE), message: "scene-snapshots-legend-cut" },
     ])
 }
 

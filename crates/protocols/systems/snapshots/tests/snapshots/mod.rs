@@ -130,5 +130,5 @@ fn a_transfer_that_arrives_together_with_the_first_marker_is_drawn_across_the_cu
     assert!(first_logged(&run, "n3", "$10 in the channel from n2").is_some());
     let board = diagram(&run, None);
     let transfer = board.arrows.iter().find(|arrow| arrow.id == "n2-pays-n3").expect("an arrow");
-    assert!(transfer.to.1 > board.regions[0].spans[2].1);
+    assert!(transfer.to.position > board.regions[0].spans[2].last);
 }

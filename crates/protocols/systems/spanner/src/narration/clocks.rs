@@ -19,7 +19,7 @@ fn faulty_clocks(cluster: &Cluster<'_>) -> Vec<(u32, Interval)> {
     let clients = cluster
         .libraries
         .iter()
-        .filter_map(|(node, it)| Some((*node, advanced(it.last_reading.0?, clock(*node)))));
+        .filter_map(|(node, it)| Some((*node, advanced((*it.last_reading)?, clock(*node)))));
     servers
         .chain(clients)
         .filter(|(node, _)| context.is_running(*node) && clock(*node) != context.now())

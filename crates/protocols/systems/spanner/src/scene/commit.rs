@@ -31,7 +31,7 @@ pub(super) fn latest<'a>(cluster: &'a Cluster<'a>) -> Option<FollowedCommit<'a>>
                 cluster,
                 leader,
                 group: replica.group,
-                commit: replica.recent.0.commit.as_ref()?,
+                commit: replica.recent.commit.as_ref()?,
             })
         })
     });

@@ -54,7 +54,7 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
 fn terms(cluster: &Cluster<'_>, group: u32) -> Vec<Term> {
     let mut votes = Vec::new();
     for (node, server) in cluster.nodes() {
-        for vote in server.replicas.get(group as usize).iter().flat_map(|replica| &replica.recent.0.terms) {
+        for vote in server.replicas.get(group as usize).iter().flat_map(|replica| &replica.recent.terms) {
             let [from, heard, until] =
                 [vote.from, vote.heard, vote.until].map(|it| cluster.context.true_time(node, it));
             votes.push(Term { leader: vote.leader, from, heard, until });
@@ -104,7 +104,7 @@ fn lock_row(cluster: &Cluster<'_>, window_start: Nanos) -> Option<Track> {
     let mut replicas =
         cluster.nodes().flat_map(|(node, server)| server.replicas.iter().map(move |replica| (node, replica)));
     replicas.find_map(|(node, replica)| {
-        let prepare = replica.recent.0.prepare.as_ref()?;
+        let prepare = replica.recent.prepare.as_ref()?;
         let is_open =
             replica.leader_state.as_ref().is_some_and(|state| state.active.contains_key(&prepare.txn));
         let from = cluster.context.true_time(node, prepare.from);
@@ -127,7 +127,7 @@ fn lock_row(cluster: &Cluster<'_>, window_start: Nanos) -> Option<Track> {
 fn client_row(cluster: &Cluster<'_>, client: u32, library: &Library) -> Track {
     let mut row = Track::new(Header::node(client));
     let mut end = 0;
-    for period in &library.recent.0.periods {
+    for period in &library.recent.periods {
         end = cluster.context.true_time(client, period.until);
         let bar = Span::bar(cluster.context.true_time(client, period.from), end);
         // Short periods get no label, because it would stand beside them and seem to describe a gap.
@@ -141,7 +141,7 @@ fn client_row(cluster: &Cluster<'_>, client: u32, library: &Library) -> Track {
     }
     if let Some(pending) = library.pending.values().next() {
         let (from, now) =
-            (cluster.context.true_time(client, pending.started.0).max(end), cluster.context.now());
+            (cluster.context.true_time(client, *pending.started).max(end), cluster.context.now());
         let label = if now >= from + SECOND { text!("scene-spanner-waiting") } else { String::new() };
         row.push(Span::bar(from, now).id("waiting").fill(Fill::Pending).tone(Tone::Waiting).label(label));
     }

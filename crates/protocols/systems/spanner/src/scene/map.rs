@@ -111,7 +111,7 @@ fn write_chip(replica: &Replica, followed: &FollowedCommit<'_>) -> Option<Chip> 
 
 /// A key that this leader keeps locked for a prepared transaction.
 fn lock_chip(replica: &Replica) -> Option<Chip> {
-    let prepare = replica.recent.0.prepare.as_ref()?;
+    let prepare = replica.recent.prepare.as_ref()?;
     replica
         .leader_state
         .as_ref()?
@@ -132,7 +132,7 @@ fn client_state(
     let lists = &cluster.context.core.lists;
     match client.activity(cluster.context.status(node).elapsed).tone {
         Tone::Waiting => {
-            let steps = lists.get(client.oldest_open()?.0.value);
+            let steps = lists.get(client.oldest_open()?.operation.value);
             let text = match writes(&steps) {
                 _ if waits_for_lock(cluster, node) => text!("scene-spanner-waits-for-lock"),
                 Some(writes) => text!("scene-spanner-writing", writes = writes),

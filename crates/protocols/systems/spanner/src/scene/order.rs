@@ -40,7 +40,7 @@ impl Transaction<'_> {
 
 pub(super) fn last_transactions<'a>(cluster: &Cluster<'a>) -> Vec<Transaction<'a>> {
     let last = cluster.libraries.iter().filter_map(|&(client, library)| {
-        let finished = library.recent.0.finished.as_ref()?;
+        let finished = library.recent.finished.as_ref()?;
         let [from, until] =
             [finished.from, finished.until].map(|elapsed| cluster.context.true_time(client, elapsed));
         Some(Transaction { client, finished, from, until })

@@ -50,7 +50,7 @@ fn cost(setup: &Setup, steps: &[(u64, u64)]) -> (Nanos, BTreeMap<&'static str, u
     let observations = engine::observations(&mut sim);
     let completion = observations
         .iter()
-        .find(|event| matches!(event.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+        .find(|event| matches!(event.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. }));
     let latency = completion.expect("answered").time - 2 * SECOND;
     let mut messages = BTreeMap::new();
     for record in sim.core().trace.iter().skip(before).filter(|record| record.kind == Kind::Arrive) {
@@ -126,7 +126,7 @@ fn safe_time_of_an_idle_group_lags_up_to_eight_seconds_without_requests() {
     let observations = engine::observations(&mut sim);
     let completion = observations
         .iter()
-        .find(|event| matches!(event.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+        .find(|event| matches!(event.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. }));
     let latency = completion.expect("answered").time - 9 * SECOND;
     println!("it waited for {latency} ns");
     assert!((6 * SECOND..8 * SECOND).contains(&latency), "{latency}");
@@ -172,7 +172,7 @@ fn a_leader_that_is_cut_off_is_replaced_once_its_lease_has_ended() {
     let observations = engine::observations(&mut sim);
     let completion = observations
         .iter()
-        .filter(|event| matches!(event.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+        .filter(|event| matches!(event.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. }));
     assert_eq!(completion.count(), 2, "the client is cut off from n1 alone, and is answered by n2");
 }
 
@@ -182,8 +182,8 @@ fn replies_and_notes(sim: &mut Cluster<Hosted<Member>>) -> (Vec<Nanos>, Vec<&'st
     sim.drain(&mut observations);
     for Observation { time, kind, .. } in observations {
         match kind {
-            ObservationKind::Complete(_, Outcome::Ok(_), _) => answers.push(time),
-            ObservationKind::Note(text, _) => notes.push(text.id),
+            ObservationKind::Complete { outcome: Outcome::Ok(_), .. } => answers.push(time),
+            ObservationKind::Note { text, .. } => notes.push(text.id),
             _ => {}
         }
     }
@@ -247,11 +247,11 @@ fn transactions_survive_random_faults() {
         for Observation { time, kind: what, .. } in observations {
             match what {
                 ObservationKind::Violation(violation) => panic!("seed {seed}, at {time} ns: {violation:?}"),
-                ObservationKind::Complete(_, Outcome::Ok(_), _) => {
+                ObservationKind::Complete { outcome: Outcome::Ok(_), .. } => {
                     answered += 1;
                     late_answers += u64::from(time > 16 * SECOND);
                 }
-                ObservationKind::Note(text, _) => leader_terms += u64::from(text.id == "spanner-leads"),
+                ObservationKind::Note { text, .. } => leader_terms += u64::from(text.id == "spanner-leads"),
                 _ => {}
             }
         }

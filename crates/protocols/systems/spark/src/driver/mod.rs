@@ -91,7 +91,7 @@ impl Driver {
             last_accepted: None,
             history: History::default(),
             started_at: 0,
-            abort_reason: DisplayOnly(None),
+            abort_reason: DisplayOnly::new(None),
             last_id: 0,
             next_host: 0,
         }
@@ -118,7 +118,7 @@ impl Driver {
     fn submit_job(&mut self, ctx: &mut Context<'_>) {
         let stages = self.env.plan.stages.iter().map(|stage| Stage::new(stage.tasks)).collect();
         self.job = Job { id: self.next_id(), state: JobState::Running, stages, ..Job::default() };
-        self.abort_reason.0 = None;
+        *self.abort_reason = None;
         self.log(Event::JobStarted(self.job.id), ctx);
         ctx.note(|| Text::new("spark-starts-job").with("job", self.history.totals.jobs_started));
         if self.env.config.speculation {
@@ -139,7 +139,7 @@ impl Driver {
 
     fn abort_job(&mut self, reason: Text, ctx: &mut Context<'_>) {
         ctx.notable(|| reason.clone());
-        self.abort_reason.0 = Some(reason);
+        *self.abort_reason = Some(reason);
         self.job.state = JobState::Idle;
         self.kill_tasks(|_| true, ctx);
         self.log(Event::JobEnded(JobEnd::Aborted), ctx);

@@ -84,7 +84,7 @@ fn without_job(
         } else {
             members.store.files.published_job > 0
         };
-    if let Some(note) = &driver.abort_reason.0 {
+    if let Some(note) = &*driver.abort_reason {
         reasons.push(aborted(note).by([node]));
         (Progress::Failed, "why-spark-aborted")
     } else if is_done {

@@ -7,7 +7,7 @@ mod results;
 mod steps;
 
 use netsplit_lab::Experiment;
-use netsplit_lab::present::frame::inspect_node;
+use netsplit_lab::present::frame::{FactFrame, inspect_node};
 use netsplit_testkit::documents;
 use netsplit_testkit::results::assert_no_broken_promise;
 use serde_json::{Value, json};
@@ -51,8 +51,8 @@ fn output_fact(experiment: &Experiment, label: &str) -> Option<String> {
     inspect_node(experiment, store.id)
         .facts
         .into_iter()
-        .find(|(name, _)| name == label)
-        .map(|(_, value)| value)
+        .find(|FactFrame { label: name, .. }| name == label)
+        .map(|FactFrame { value, .. }| value)
 }
 
 fn checksum(experiment: &Experiment) -> Option<String> {

@@ -101,7 +101,7 @@ fn participant_row(
     };
     let locked = participant.locked_accounts().len();
     let is_locked = locked > 0 && matches!(progress, Progress::Prepared | Progress::InDoubt);
-    let note = match participant.recent.0.prepared {
+    let note = match participant.recent.prepared {
         _ if is_violated => Note::new(text!("scene-two-phase-contradicts"), Tone::Bad),
         Some((id, since)) if id == transaction.id && progress == Progress::InDoubt => {
             let time = duration(snapshot.context.status(node).elapsed.saturating_sub(since));
@@ -115,7 +115,7 @@ fn participant_row(
 }
 
 fn vote(participant: &Participant, transaction: &Transaction, progress: Progress) -> Option<Chip> {
-    let has_prepared = participant.recent.0.prepared.is_some_and(|(id, _)| id == transaction.id);
+    let has_prepared = participant.recent.prepared.is_some_and(|(id, _)| id == transaction.id);
     let chip = match progress {
         Progress::Unasked => return None,
         Progress::Aborted if !has_prepared && !transaction.is_violated_by(participant) => return None,

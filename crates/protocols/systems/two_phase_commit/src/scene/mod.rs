@@ -13,7 +13,7 @@ mod board;
 mod transaction;
 
 use netsplit_parts::names::{format_key, is_readable};
-use netsplit_sim::history::{Function, Outcome};
+use netsplit_sim::history::{Conditional, Function, Outcome};
 use netsplit_sim::scene::{Board, Counter, Flow, Group, NodeLabel, Note, Scene, SceneContext, Tone, count};
 use netsplit_sim::text;
 use netsplit_sim::time::Nanos;
@@ -144,7 +144,7 @@ fn client_state(client: &Client) -> Option<Note> {
     let (operation, Outcome::Ok(result)) = client.latest_result()? else { return None };
     match operation.function {
         Function::Balances => Some(text!("scene-two-phase-read-balances").into()),
-        Function::Transfer if result == Some(1) && is_readable() => {
+        Function::Transfer if result == Conditional::APPLIED && is_readable() => {
             let (from, to) = (format_key(operation.key), format_key(operation.expected));
             Some(Note::new(format!("{from} → {to}: {}", operation.value), Tone::Good))
         }

@@ -44,7 +44,7 @@ impl Transaction {
         let (coordinator, participants) =
             (snapshot.coordinator, snapshot.participants.iter().map(|(_, it)| *it));
         let violated = participants.clone().find_map(|participant| {
-            let (id, task) = participant.recent.0.aborted_alone?;
+            let (id, task) = participant.recent.aborted_alone?;
             let was_committed = participant.failed_commit == Some((id, true))
                 || coordinator.ledger.committed.contains_key(&id);
             was_committed.then_some((id, task))
@@ -54,7 +54,7 @@ impl Transaction {
             Some((id, participant.ledger.prepared.get(&id)?.task))
         });
         let open = coordinator.active.values().map(|open| (open.txn, open.task));
-        let transfers = participants.filter_map(|participant| participant.recent.0.transfer).chain(open);
+        let transfers = participants.filter_map(|participant| participant.recent.transfer).chain(open);
         let latest = transfers.filter(|(_, task)| *task != Task::Balances).max_by_key(|(id, _)| *id);
         let (id, task) = violated.or_else(|| blocked.min_by_key(|(id, _)| *id)).or(latest)?;
         Some(Self {
@@ -76,10 +76,10 @@ impl Transaction {
             _ if participant.waiting.contains_key(&self.id) => Progress::AwaitingLock,
             Some(true) => Progress::Committed,
             Some(false) => Progress::Aborted,
-            None if participant.recent.0.aborted_alone.is_some_and(|(id, _)| id == self.id) => {
+            None if participant.recent.aborted_alone.is_some_and(|(id, _)| id == self.id) => {
                 Progress::Aborted
             }
-            None if participant.recent.0.transfer.is_some_and(|(id, _)| id == self.id) => Progress::Refused,
+            None if participant.recent.transfer.is_some_and(|(id, _)| id == self.id) => Progress::Refused,
             None => Progress::Unasked,
         }
     }

@@ -25,9 +25,9 @@ fn baseline() -> SetupBuilder {
     SetupBuilder::new(&TWO_PHASE_COMMIT).nodes(3).settings(settings(false))
 }
 
-/// The latencies (ns) and the numbers of messages, writes and syncs, for one client that only reads or only
+/// The latencies and the numbers of messages, writes and syncs, for one client that only reads or only
 /// transfers between two servers.
-fn cost(read_share: f64) -> (Vec<Nanos>, usize, u64, usize) {
+fn cost(read_share: f64) -> (Vec<Nanos>, usize, Nanos, usize) {
     let think = Distribution::Constant(500 * MILLISECOND);
     let workload = Workload {
         clients: 1,
@@ -45,11 +45,11 @@ fn cost(read_share: f64) -> (Vec<Nanos>, usize, u64, usize) {
     let times = |is_match: fn(&ObservationKind) -> bool| {
         observations.iter().filter(move |event: &&Observation| is_match(&event.kind)).map(|event| event.time)
     };
-    let start_times = times(|kind| matches!(kind, ObservationKind::Invoke(..)));
-    let end_times = times(|kind| matches!(kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+    let start_times = times(|kind| matches!(kind, ObservationKind::Invoke { .. }));
+    let end_times = times(|kind| matches!(kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. }));
     let latencies = end_times.zip(start_times).map(|(end, start)| end - start).collect();
     let events = |kind| cluster.core().trace.iter().filter(|record| record.kind == kind).count();
-    let writes = (0..3).map(|node| cluster.core().write_counts(NodeId(node)).0).sum();
+    let writes = (0..3).map(|node| cluster.core().write_counts(NodeId(node)).total).sum();
     (latencies, events(Kind::Arrive), writes, events(Kind::Synced))
 }
 
@@ -104,7 +104,7 @@ fn no_money_is_lost_under_random_faults() {
         for Observation { time, kind: what, .. } in observations {
             match what {
                 ObservationKind::Violation(violation) => panic!("seed {seed}, at {time} ns: {violation:?}"),
-                ObservationKind::Complete(_, Outcome::Ok(_), _) => answered += 1,
+                ObservationKind::Complete { outcome: Outcome::Ok(_), .. } => answered += 1,
                 _ => {}
             }
         }

@@ -1,5 +1,6 @@
 //! The waits of clients and lock contenders.
 
+use netsplit_parts::client::OpenOperation;
 use netsplit_parts::narration::{NarrationContext, Reason};
 use netsplit_sim::view::Text;
 
@@ -39,7 +40,7 @@ fn expiring_session(ensemble: &Ensemble<'_>, context: &NarrationContext<'_>) -> 
 /// Describes the clients that wait for a server that cannot reply, although they could reach another.
 pub(super) fn silent_server(ensemble: &Ensemble<'_>, context: &NarrationContext<'_>) -> Option<Reason> {
     let stuck = context.clients::<Member>().into_iter().filter_map(|(node, client)| {
-        let (_, server) = client.oldest_open()?;
+        let OpenOperation { server, .. } = client.oldest_open()?;
         let is_silent = !context.are_connected(node, server) && !context.refuses_connections(server);
         (is_silent && ensemble.servers.iter().any(|(it, _)| context.are_connected(node, *it)))
             .then_some((node, server))

@@ -31,7 +31,7 @@ impl<'a> Ensemble<'a> {
             (context.is_up(*node), server.current_epoch, server.established(), server.last_zxid())
         };
         let latest = servers.iter().copied().max_by_key(rank)?;
-        let forgotten = servers.iter().map(|(_, server)| server.recent.0.commit_before_crash);
+        let forgotten = servers.iter().map(|(_, server)| server.recent.commit_before_crash);
         let surviving = forgotten.filter(|zxid| window::find(latest.1, *zxid).is_some());
         let commit = servers.iter().map(|(_, server)| server.commit).chain(surviving).max()?;
         Some(Self { context: *context, servers, contenders, latest, commit })
@@ -69,10 +69,10 @@ impl<'a> Ensemble<'a> {
         let reads = self
             .servers
             .iter()
-            .filter_map(|(source, server)| Some((*source, *server.recent.0.reads.get(&node)?)));
+            .filter_map(|(source, server)| Some((*source, *server.recent.reads.get(&node)?)));
         let (source, read) = reads.min_by_key(|(source, read)| self.age(*source, read.at))?;
         let was_missed = |(writer, server): &(u32, &Server)| {
-            server.recent.0.write.is_some_and(|Access { key, version, at }| {
+            server.recent.write.is_some_and(|Access { key, version, at }| {
                 key == read.key && version > read.version && self.age(*writer, at) > self.age(source, read.at)
             })
         };

@@ -57,7 +57,7 @@ fn server_state(ensemble: &Ensemble<'_>, node: u32, server: &Server) -> Note {
 }
 
 fn contender_state(ensemble: &Ensemble<'_>, node: u32, contender: &Contender) -> Note {
-    let last_wakeup = contender.recent.0.wakeups.last();
+    let last_wakeup = contender.recent.wakeups.last();
     let was_woken = last_wakeup.is_some_and(|at| ensemble.age(node, *at) < WAKEUP_SHOWN);
     match contender.step {
         _ if contender.holds && ensemble.has_ended(contender.session) => {

@@ -53,14 +53,14 @@ fn last_isolation(ensemble: &Ensemble<'_>) -> Option<Bracket> {
 /// Returns the session that expired last, and the true time of its expiry.
 fn last_expiry(ensemble: &Ensemble<'_>) -> Option<(u64, Nanos)> {
     let expiries = ensemble.servers.iter().filter_map(|(node, server)| {
-        server.recent.0.expiry.map(|(session, at)| (session, ensemble.true_time(*node, at)))
+        server.recent.expiry.map(|(session, at)| (session, ensemble.true_time(*node, at)))
     });
     expiries.max_by_key(|(_, at)| *at)
 }
 
 fn row(ensemble: &Ensemble<'_>, node: u32, contender: &Contender, expiry: Option<(u64, Nanos)>) -> Track {
     let mut track = Track::new(Header::node(node).id(format!("lock-{}", ensemble.context.name(node))));
-    for tenure in &contender.recent.0.tenures {
+    for tenure in &contender.recent.tenures {
         let from = ensemble.true_time(node, tenure.from);
         let to = tenure.to.map_or(ensemble.context.now(), |to| ensemble.true_time(node, to));
         let valid_until =
@@ -76,7 +76,7 @@ fn row(ensemble: &Ensemble<'_>, node: u32, contender: &Contender, expiry: Option
         };
         track.push(overstay.label(label));
     }
-    for at in &contender.recent.0.wakeups {
+    for at in &contender.recent.wakeups {
         track.push(Span::point(ensemble.true_time(node, *at)).id("wakeups").tone(Tone::Warning));
     }
     track

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use netsplit_sim::scene::{
+use netsplit_sim::scene::{AxisTick, 
     Board, Bracket, Chip, Fill, Folding, Header, Marker, Note, Scene, Span, Tone, Track, Tracks,
 };
 use netsplit_sim::text;
@@ -41,7 +41,7 @@ pub(super) fn add_board(scene: &mut Scene, ensemble: &Ensemble<'_>) {
     let folding = Folding::new("scene-zk-transactions").quorum(ensemble.latest.1.majority() as u32);
     let tracks = Tracks::new(text!("scene-zk-logs"), 0, sequence.end());
     let mut tracks = tracks.axis("zxid").folding(folding);
-    let tick = |position: u64| Some((position, view::format_zxid(sequence.get(position)?.zxid)));
+    let tick = |position: u64| Some(AxisTick { position, label: view::format_zxid(sequence.get(position)?.zxid) });
     tracks.ticks =
         runs.iter().flat_map(|run| [run.positions.start, run.positions.end - 1]).filter_map(tick).collect();
     tracks.ticks.dedup();
@@ -104,7 +104,7 @@ fn summary(txn: &Txn) -> String {
 
 /// Points out a server that answers reads although it is cut off from the latest write.
 fn stale_value(ensemble: &Ensemble<'_>, node: u32, server: &Server) -> Option<Note> {
-    let write = ensemble.latest.1.recent.0.write?;
+    let write = ensemble.latest.1.recent.write?;
     let znode = server.tree.znodes.get(&write.key)?;
     let text = text!("scene-zk-stale", key = format_key(write.key), value = format_value(znode.value));
     let is_stale = server.serving && znode.changed < write.version && !ensemble.is_in_sync(node, server);

@@ -18,7 +18,7 @@ use netsplit_sim::text;
 use super::Member;
 use super::message::Role;
 use ensemble::Ensemble;
-use netsplit_parts::client::Client;
+use netsplit_parts::client::{OpenOperation, Client};
 
 /// The name of the total of lock acquisitions.
 pub(crate) const ACQUISITIONS: &str = "acquisitions";
@@ -76,7 +76,7 @@ fn flows(ensemble: &Ensemble<'_>, clients: &[(usize, &Client)]) -> Vec<Flow> {
     }
     for (index, client) in clients {
         let node = *index as u32;
-        if let Some((_, server)) = client.oldest_open() {
+        if let Some(OpenOperation { server, .. }) = client.oldest_open() {
             flows.push(Flow::new(node, server));
         } else if let Some(server) = ensemble.source_of_stale_read(node, client) {
             flows.push(Flow::new(server, node).tone(Tone::Warning));

@@ -71,7 +71,7 @@ pub(super) fn is_orphan(ensemble: &Ensemble<'_>, txn: &Txn) -> bool {
 
 /// Returns the end of a server's log as it was before a recent TRUNC or SNAP.
 pub(super) fn replaced<'a>(ensemble: &Ensemble<'_>, node: u32, server: &'a Server) -> &'a [Txn] {
-    let recent = &server.recent.0;
+    let recent = &*server.recent;
     if ensemble.age(node, recent.replaced_at) < DISCARDED_SHOWN { &recent.replaced } else { &[] }
 }
 

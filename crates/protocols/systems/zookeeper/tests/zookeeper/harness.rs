@@ -81,8 +81,8 @@ impl Recorder {
         for observation in observations {
             match &observation.kind {
                 // Lock operations are checked by the lab.
-                ObservationKind::Invoke(op, _) if op.number >= Operation::FIRST_BACKGROUND => {}
-                ObservationKind::Invoke(op, _) => {
+                ObservationKind::Invoke { operation: op, .. } if op.number >= Operation::FIRST_BACKGROUND => {}
+                ObservationKind::Invoke { operation: op, .. } => {
                     let next = &mut self.next;
                     let process = *self.process.entry(observation.node.0).or_insert_with(|| {
                         *next += 1;
@@ -99,7 +99,7 @@ impl Recorder {
                     let record = self.history.invoke(process, call, observation.time, observation.event);
                     self.open.insert((observation.node.0, op.number), (record, *op));
                 }
-                ObservationKind::Complete(number, outcome, _) => {
+                ObservationKind::Complete { number, outcome, .. } => {
                     let Some((record, op)) = self.open.remove(&(observation.node.0, *number)) else {
                         continue;
                     };

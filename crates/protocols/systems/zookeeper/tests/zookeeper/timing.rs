@@ -6,7 +6,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{ObservationKind, Outcome};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::network::{DirectedLink, Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
@@ -42,8 +42,8 @@ fn idle_setup(one_way: &[u64]) -> Setup {
     for (follower, ms) in (0u32..).zip(one_way) {
         setup.network.profiles.push(profile(*ms));
         let index = follower as u16 + 1;
-        setup.network.by_link.insert((nodes - 1, follower), index);
-        setup.network.by_link.insert((follower, nodes - 1), index);
+        setup.network.by_link.insert(DirectedLink { from: nodes - 1, to: follower }, index);
+        setup.network.by_link.insert(DirectedLink { from: follower, to: nodes - 1 }, index);
     }
     setup
 }
@@ -57,7 +57,7 @@ fn write(sim: &mut Ensemble, at: Nanos, server: u32, value: u64) -> Nanos {
     sim.run(at + SECOND, u64::MAX);
     let observations = engine::observations(sim);
     let done = observations.iter().find(|observation| {
-        matches!(observation.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)) && observation.time > at
+        matches!(observation.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. }) && observation.time > at
     });
     done.expect("it is answered").time - at
 }
@@ -102,7 +102,7 @@ fn run_concurrent_cas(broken: &'static str, all: &[(u64, u64, u32)]) -> (Vec<Opt
     sim.run(WARM_UP + 4 * SECOND, u64::MAX);
     let observations = engine::observations(&mut sim);
     let answers = observations.iter().filter_map(|observation| match observation.kind {
-        ObservationKind::Complete(number, Outcome::Ok(answer), _) => Some((number, answer)),
+        ObservationKind::Complete { number, outcome: Outcome::Ok(answer), .. } => Some((number, answer)),
         _ => None,
     });
     let mut answers: Vec<_> = answers.collect();

@@ -1,6 +1,7 @@
 //! Draws the links of a crowd that a fault affects: a cross if they are cut, and a dashed line if they are lossy
 //! or slow. Healthy links are not drawn.
 
+use netsplit_lab::stage::DirectedLink;
 use netsplit_lab::Frame;
 use web_sys::CanvasRenderingContext2d as Canvas;
 
@@ -23,11 +24,11 @@ impl Renderer {
         set_dash(canvas, &[7.0, 4.0]);
         for link in degraded_links() {
             // The two directions of a link share one line.
-            if self.drawn_links.contains(&(link.to, link.from)) {
+            if self.drawn_links.contains(&DirectedLink { from: link.to, to: link.from }) {
                 continue;
             }
             let Some(path) = self.link_path(link.from, link.to) else { continue };
-            self.drawn_links.push((link.from, link.to));
+            self.drawn_links.push(DirectedLink { from: link.from, to: link.to });
             canvas.set_global_alpha(0.7);
             polyline_path(canvas, &[path.start, path.end]);
             canvas.stroke();

@@ -8,6 +8,7 @@ mod links;
 mod nodes;
 mod partition;
 
+use netsplit_lab::present::frame::QueueFrame;
 use netsplit_lab::Frame;
 use netsplit_lab::catalog::ids::Layout as Arrangement;
 use netsplit_raster::Disc;
@@ -45,7 +46,7 @@ impl Renderer {
             let texts = hash_text(&node.status) ^ hash_text(&node.mark).rotate_left(20);
             add(texts ^ (u64::from(node.hue) << 32) ^ ((node.badges.len() as u64) << 60));
             if shows_labels {
-                let (busy, waiting, _) = node.queue.unwrap_or_default();
+                let QueueFrame { in_service: busy, waiting, .. } = node.queue.unwrap_or_default();
                 add(hash_text(&node.state) ^ (u64::from(busy) << 32) ^ (u64::from(waiting) << 40));
             }
         }

@@ -9,7 +9,7 @@
 
 use netsplit_lab::catalog::ids::{Body, Mark};
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::present::frame::NodeStatus;
+use netsplit_lab::present::frame::{BadgeFrame, QueueFrame, NodeStatus};
 use netsplit_lab::{FaultType, NodeFrame};
 use web_sys::CanvasRenderingContext2d as Canvas;
 
@@ -263,7 +263,7 @@ impl NodePainter<'_> {
     /// each waiting request, and "+n" for those that do not fit.
     fn draw_queue(&self) {
         let Self { canvas, theme, position, .. } = *self;
-        let Some((busy, waiting, limit)) = self.node.queue else { return };
+        let Some(QueueFrame { in_service: busy, waiting, limit }) = self.node.queue else { return };
         let spacing = (position.radius * 0.5).clamp(5.0, 16.0);
         let dot_radius = spacing * 0.34;
         let mut slots = ((position.free_right / spacing) as u32).saturating_sub(1);
@@ -336,9 +336,9 @@ impl NodePainter<'_> {
         // A crash or a pause is already visible on the node itself.
         let needs_badge =
             |kind| !matches!(FaultType::from_id(kind), Some(FaultType::Crash | FaultType::Pause));
-        let mut badges = self.node.badges.iter().filter(|(kind, _)| needs_badge(kind));
+        let mut badges = self.node.badges.iter().filter(|BadgeFrame { kind, .. }| needs_badge(kind));
         if style.show_labels {
-            for (order, (kind, amount)) in badges.take(MAX_BADGES).enumerate() {
+            for (order, BadgeFrame { kind, amount }) in badges.take(MAX_BADGES).enumerate() {
                 let badge_y = y + self.half_height * 0.78 - BADGE_SPACING * order as f64;
                 style.icons.draw_badge(canvas, theme, x + radius * 0.78, badge_y, kind, amount);
             }

@@ -28,7 +28,7 @@ impl KafkaReader {
 
     pub(in crate::operators) fn receive_from_kafka(&mut self, response: Response) -> Option<Fetched> {
         match response {
-            Response::Record(_, connector::Record { offset, key, time, token }) => {
+            Response::Record { record: connector::Record { offset, key, time, token }, .. } => {
                 self.records.push(Record { key, time, number: offset, count: 1, token });
                 None
             }

@@ -8,7 +8,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{Fault, FaultKind};
 use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, Outcome};
-use netsplit_sim::network::{Profile, Transport};
+use netsplit_sim::network::{DirectedLink, Profile, Transport};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
@@ -55,15 +55,15 @@ fn summarize(sim: &mut Cluster<Hosted<Member>>) -> Summary {
     sim.drain(&mut observations);
     for Observation { time, node, kind, .. } in observations {
         match kind {
-            ObservationKind::Invoke(operation, _) if operation.function == Function::Publish => {
+            ObservationKind::Invoke { operation, .. } if operation.function == Function::Publish => {
                 started.push((node, operation.number, time));
             }
-            ObservationKind::Complete(number, outcome, _) if number < Operation::FIRST_BACKGROUND => {
+            ObservationKind::Complete { number, outcome, .. } if number < Operation::FIRST_BACKGROUND => {
                 let invocation =
                     started.iter().find(|(client, other, _)| (*client, *other) == (node, number));
                 writes.push((time - invocation.expect("begun").2, matches!(outcome, Outcome::Ok(_))));
             }
-            ObservationKind::Note(text, true) => notes.push(text.id),
+            ObservationKind::Note { text, is_notable: true } => notes.push(text.id),
             ObservationKind::Violation(violation) => violations.push(violation.invariant),
             _ => {}
         }
@@ -108,7 +108,7 @@ fn a_write_takes_the_client_round_trip_plus_that_to_the_slowest_in_sync_replica(
         .network
         .profiles
         .push(Profile::new(Distribution::Constant(ONE_WAY + 100 * MILLISECOND), Transport::Stream));
-    for link in [(0, 2), (2, 0)] {
+    for link in [DirectedLink::new(0, 2), DirectedLink::new(2, 0)] {
         setup.network.by_link.insert(link, 1);
     }
     let mut sim = engine::run_with_faults(cluster(&setup), &[], 60 * SECOND);

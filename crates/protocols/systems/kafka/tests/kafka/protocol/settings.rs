@@ -42,10 +42,10 @@ fn count_lost(seed: u64, params: &[(&'static str, Value)]) -> (usize, usize) {
     let (mut invocations, mut acknowledged) = (Vec::new(), Vec::new());
     for Observation { node, kind, .. } in observations {
         match kind {
-            ObservationKind::Invoke(operation, _) if operation.function == Function::Publish => {
+            ObservationKind::Invoke { operation, .. } if operation.function == Function::Publish => {
                 invocations.push((node, operation));
             }
-            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
+            ObservationKind::Complete { number, outcome: Outcome::Ok(_), .. } => {
                 let is_this_operation =
                     |(client, other): &&(NodeId, Operation)| (*client, other.number) == (node, number);
                 acknowledged.extend(

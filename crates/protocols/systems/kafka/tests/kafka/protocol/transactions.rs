@@ -1,5 +1,6 @@
 //! Exactly-once processing under consumer and broker failures, with and without transactions.
 
+use netsplit_sim::network::DirectedLink;
 use netsplit_testkit::faults::RandomFaults;
 use netsplit_testkit::{engine, faults, seeds};
 
@@ -132,7 +133,7 @@ fn read_committed_hides_open_transactions_but_is_not_atomic_across_partitions() 
         // The coordinator is far from one of the leaders, so that leader's marker arrives late.
         let far = Profile::new(Distribution::Constant(20 * ONE_WAY), Transport::Stream);
         setup.network.profiles.push(far);
-        for link in [(1, 2), (2, 1)] {
+        for link in [DirectedLink::new(1, 2), DirectedLink::new(2, 1)] {
             setup.network.by_link.insert(link, 1);
         }
         let mut sim = engine::run_with_faults(cluster(&setup), &[], 20 * SECOND);

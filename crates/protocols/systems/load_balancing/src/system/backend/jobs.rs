@@ -42,7 +42,7 @@ impl Backend {
             queued: self.queue.len() as u64,
             // Requests time out oldest first, so there is no need to scan a long queue.
             queued_abandoned: self.queue.partition_point(is_abandoned) as u64,
-            recent_errors: self.recent_errors.0.last_second(now),
+            recent_errors: self.recent_errors.last_second(now),
             ..Jobs::default()
         };
         for (_, running) in self.running.iter() {

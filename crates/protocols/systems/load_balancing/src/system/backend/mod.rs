@@ -352,7 +352,7 @@ impl Backend {
                 self.served += 1;
             } else {
                 self.errors += 1;
-                self.recent_errors.0.record(ctx.elapsed());
+                self.recent_errors.record(ctx.elapsed());
             }
         }
         Self::answer(&running.job, answer, ctx);

@@ -335,7 +335,7 @@ impl Balancer {
             match self.rule.pick(&request_info, &view).or_else(|| view.any(request_info.word)) {
                 Some(backend) => {
                     self.last_pick = Some(LastPick { clock: ctx.clock(), sticky: None });
-                    self.assignment.0.update(&*self.rule, &view, &self.config.flows);
+                    self.assignment.update(&*self.rule, &view, &self.config.flows);
                     // A client stays bound to a backend that is merely full, and moves only if it has left the rotation.
                     // HAProxy also replaces the cookie of a request that it has redispatched.
                     let is_redispatch =
@@ -408,10 +408,10 @@ impl Balancer {
         self.reply_if_complete(&call.request, call.fan_out, result, ctx);
         // All parts of a request begin together, so the last one has the latency of the whole.
         if call.fan_out.is_none_or(|fan_out| self.fan_outs.get(fan_out).is_none()) {
-            if self.latencies.0.len() == RECENT_REQUESTS {
-                self.latencies.0.pop_front();
+            if self.latencies.len() == RECENT_REQUESTS {
+                self.latencies.pop_front();
             }
-            self.latencies.0.push_back(ctx.elapsed().saturating_sub(call.began));
+            self.latencies.push_back(ctx.elapsed().saturating_sub(call.began));
         }
         self.serve_waiting(ctx);
     }

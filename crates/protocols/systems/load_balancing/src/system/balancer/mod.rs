@@ -389,7 +389,7 @@ impl Role<Tier> for Balancer {
     fn receive(&mut self, from: NodeId, message: Wire, ctx: &mut Ctx<'_, Tier>) {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
-            Envelope::Client(ClientMessage::Cancel(client, number, attempt)) => {
+            Envelope::Client(ClientMessage::Cancel { client, number, attempt }) => {
                 self.handle_cancel(client, number, attempt, ctx);
             }
             Envelope::Client(ClientMessage::Reply(_)) => {}
@@ -447,7 +447,7 @@ impl Role<Tier> for Balancer {
         ];
         let words = (self.waiting.len()
             + self.backend_queues.values().map(VecDeque::len).sum::<usize>()
-            + self.latencies.0.len())
+            + self.latencies.len())
             * 2
             + self.reported_loads.len() * 4
             + self.sticky_backends.len()

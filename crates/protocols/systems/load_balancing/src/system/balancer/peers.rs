@@ -135,7 +135,7 @@ impl Peers {
             usable_valid_until: Nanos::MAX,
             rotation_version: 0,
             recomputed_at: 0,
-            recent_attempts: DisplayOnly(vec![Rate::default(); count]),
+            recent_attempts: DisplayOnly::new(vec![Rate::default(); count]),
             streaks: vec![Streak::default(); count],
             failing_in_rotation: None,
             last_failing: None,
@@ -218,7 +218,7 @@ impl Peers {
         let peer = &mut self.all[index];
         peer.open += 1;
         peer.tries += 1;
-        self.recent_attempts.0[index].record(now);
+        self.recent_attempts[index].record(now);
         let server = &config.servers[index];
         if self.is_in_rotation[index] && self.streaks[index].extend(peer.open, now, server, config) {
             self.failing_in_rotation = Some(backend);

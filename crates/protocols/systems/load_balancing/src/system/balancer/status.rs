@@ -22,7 +22,7 @@ impl Balancer {
     /// Returns each client's backend, if the client's hash decides it and there are few enough clients.
     pub(in crate::system) fn assignment(&self) -> Option<&Assignment> {
         let is_hashed = self.rule.hash_on() == Some(HashOn::Client) && self.sticky_backends.is_empty();
-        (is_hashed && self.config.flows.len() <= MAX_ASSIGNED_CLIENTS).then_some(&self.assignment.0)
+        (is_hashed && self.config.flows.len() <= MAX_ASSIGNED_CLIENTS).then_some(&*self.assignment)
     }
 
     pub(in crate::system) fn is_in_panic(&self) -> bool {
@@ -48,7 +48,7 @@ impl Balancer {
 
     /// Returns the attempts sent to a backend in the last second.
     pub(in crate::system) fn recent_attempts(&self, backend: usize, now: Nanos) -> u64 {
-        self.peers.recent_attempts.0[backend].last_second(now)
+        self.peers.recent_attempts[backend].last_second(now)
     }
 
     /// Returns the number of open requests that the balancer has retried.

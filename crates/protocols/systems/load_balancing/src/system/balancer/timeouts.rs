@@ -11,7 +11,7 @@ use super::call::{ATTEMPT_BITS, AttemptOutcome, Phase, Selection};
 use super::limits::Limit;
 use super::{Balancer, BalancerTimer};
 use netsplit_parts::client::Answer;
-use netsplit_parts::deadlines::Deadlines;
+use netsplit_parts::deadlines::{ExpiredAttempt, Deadlines};
 
 /// Sets a timer for the earliest deadline, unless one is already set.
 pub(super) fn arm(deadlines: &mut Deadlines, timer: BalancerTimer, ctx: &mut Ctx<'_, Tier>) {
@@ -108,7 +108,7 @@ impl Balancer {
             // A connect timeout applies until the request is sent, and a response timeout from then on.
             let applies = |ticket: u64, _| attempt_of(ticket).is_some_and(|attempt| attempt.sent != connects);
             let deadlines = if connects { &mut self.connect_deadlines } else { &mut self.response_deadlines };
-            let Some((ticket, _)) = deadlines.pop_due(now, applies) else { break };
+            let Some(ExpiredAttempt { number: ticket, .. }) = deadlines.pop_due(now, applies) else { break };
             if let Some(node) = attempt_of(ticket).map(|attempt| self.node(attempt.backend)) {
                 let text = if connects { Text::new("lb-no-connection") } else { Text::new("lb-timeout") };
                 ctx.note(|| text.with("node", node));
@@ -127,7 +127,7 @@ impl Balancer {
     pub(super) fn send_hedged_copies(&mut self, ctx: &mut Ctx<'_, Tier>) {
         self.hedge_deadlines.timer_fired();
         let now = ctx.elapsed();
-        while let Some((number, _)) = self.hedge_deadlines.pop_due(now, |number, _| {
+        while let Some(ExpiredAttempt { number, .. }) = self.hedge_deadlines.pop_due(now, |number, _| {
             self.calls.get(number).is_some_and(|call| call.tries == 1 && call.in_flight().next().is_some())
         }) {
             let Some(call) = self.calls.get(number).copied() else { continue };
@@ -149,7 +149,7 @@ impl Balancer {
     pub(super) fn expire_queued_calls(&mut self, ctx: &mut Ctx<'_, Tier>) {
         self.queue_deadlines.timer_fired();
         let now = ctx.elapsed();
-        while let Some((number, _)) = self.queue_deadlines.pop_due(now, |number, tries| {
+        while let Some(ExpiredAttempt { number, .. }) = self.queue_deadlines.pop_due(now, |number, tries| {
             self.calls.get(number).is_some_and(|call| call.phase == Phase::Waiting && call.tries == tries)
         }) {
             ctx.note(|| Text::new("lb-queue-timeout"));
@@ -163,7 +163,7 @@ impl Balancer {
     pub(super) fn expire_calls(&mut self, ctx: &mut Ctx<'_, Tier>) {
         self.request_deadlines.timer_fired();
         let now = ctx.elapsed();
-        while let Some((number, _)) =
+        while let Some(ExpiredAttempt { number, .. }) =
             self.request_deadlines.pop_due(now, |number, _| self.calls.get(number).is_some())
         {
             if let Some(call) = self.calls.get(number).copied() {

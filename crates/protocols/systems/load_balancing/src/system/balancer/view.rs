@@ -1,7 +1,9 @@
 //! The node view of a balancer, and the cluster-wide metrics.
 
+use std::num::NonZeroU32;
+
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, Text};
+use netsplit_sim::view::{LaneBand, NodeBadge, RequestCount, PeerState, WorkQueue, Body, ClusterView, Detail, Item, NodeView, Text};
 
 use super::{Balancer, Ledger};
 use netsplit_parts::declare::{gauge, total};
@@ -34,17 +36,17 @@ impl Balancer {
     pub(super) fn node_view(&self, status: &NodeStatus, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Balancer, "role-balancer");
         if detail >= Detail::Card {
-            view.items.push(Item::Fact("lb-open", self.calls.len().to_string()));
+            view.items.push(Item::fact("lb-open", self.calls.len().to_string()));
             if self.config.limits_connections() {
-                view.items.push(Item::Queue(0, self.waiting_count, self.config.settings.queue_max));
-                view.items.push(Item::Fact("lb-waiting", self.waiting_count.to_string()));
+                view.items.push(Item::Queue(WorkQueue { in_service: 0, waiting: self.waiting_count, limit: NonZeroU32::new(self.config.settings.queue_max) }));
+                view.items.push(Item::fact("lb-waiting", self.waiting_count.to_string()));
             }
             let lone = self.peers.is_lone();
             let rows = self.peers.members().map(|(index, peer)| {
                 let is_excluded = peer.is_out(status.elapsed, lone);
-                (self.node(index).0, peer.open.to_string(), u32::from(is_excluded))
+                PeerState { node: self.node(index).0, state: peer.open.to_string(), hue: u32::from(is_excluded) }
             });
-            view.items.push(Item::Matrix("lb-open-by-backend", rows.collect()));
+            view.items.push(Item::Matrix { label: "lb-open-by-backend", peers: rows.collect() });
             if let Some(text) = self.why() {
                 view.items.push(Item::Line(text));
             }
@@ -56,9 +58,9 @@ impl Balancer {
             let rows = self.peers.members().map(|(index, peer)| {
                 let percent = |part: u64, total: u64| part as f64 * 100.0 / total.max(1) as f64;
                 let (actual, ideal) = (percent(peer.tries, tries), percent(u64::from(peer.weight), weights));
-                (self.node(index).0, format!("{actual:.1} % · {ideal:.1} %"), u32::from(actual > ideal * 1.1))
+                PeerState { node: self.node(index).0, state: format!("{actual:.1} % · {ideal:.1} %"), hue: u32::from(actual > ideal * 1.1) }
             });
-            view.items.push(Item::Matrix("lb-share-and-ideal", rows.collect()));
+            view.items.push(Item::Matrix { label: "lb-share-and-ideal", peers: rows.collect() });
             for (label, value) in [
                 ("lb-requests", ledger.requests),
                 ("lb-tries", ledger.tries),
@@ -70,7 +72,7 @@ impl Balancer {
                 ("lb-shed", ledger.shed()),
                 ("lb-late", ledger.late),
             ] {
-                view.items.push(Item::Fact(label, value.to_string()));
+                view.items.push(Item::fact(label, value.to_string()));
             }
             if self.peers.panic {
                 view.items.push(Item::Line(Text::new("lb-panic")));
@@ -110,16 +112,16 @@ pub(in super::super) fn overview(
         max_load = max_load.max(open as f64 / weight as f64);
         total += open;
         let tries = balancers.iter().map(|balancer| balancer.peers.all[index].tries).sum();
-        view.routed_requests.push((first.node(index as u32).0, tries));
+        view.routed_requests.push(RequestCount { node: first.node(index as u32).0, requests: tries });
         let excludes = |first: &&Balancer| first.peers.all[index].is_out(first.last_event_at, members == 1);
         if balancers.iter().any(excludes) {
             ejected += 1;
-            view.bands.push(("ejected", format!("b{}", index + 1), index as u32 + 1));
-            view.badges.push((first.node(index as u32).0, "left_out"));
+            view.bands.push(LaneBand { lane: "ejected", label: format!("b{}", index + 1), hue: index as u32 + 1 });
+            view.badges.push(NodeBadge { node: first.node(index as u32).0, id: "left_out" });
         }
     }
     if balancers.iter().any(|balancer| balancer.peers.panic) {
-        view.bands.push(("ejected", "panic".to_owned(), 0));
+        view.bands.push(LaneBand { lane: "ejected", label: "panic".to_owned(), hue: 0 });
     }
     let imbalance = if total == 0 { 1.0 } else { max_load * weights as f64 / total as f64 };
     let sum = |counter: fn(&Ledger) -> u64| {

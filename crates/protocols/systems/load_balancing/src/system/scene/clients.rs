@@ -1,6 +1,6 @@
 //! The picture of a balancer that hashes its clients: which backend each one uses, and which ones had to move.
 
-use netsplit_sim::scene::{
+use netsplit_sim::scene::{CellIndex, 
     Arrow, Board, Chip, Column, Counter, Fill, Flow, Header, NodeLabel, Note, Row, Scene, Table, Tone,
 };
 use netsplit_sim::text;
@@ -143,7 +143,7 @@ impl<'a> HashedClients<'a> {
         let row_of = |node: u32| self.pool.present().position(|backend| backend.node == node);
         let arrow = |(column, it): (usize, &Placement)| {
             let (from, to) = (row_of(it.moved_from?)?, row_of(it.backend)?);
-            Some(Arrow::new((from, column), (to, column)).hue(self.hue(it.backend)))
+            Some(Arrow::new(CellIndex { row: from, column }, CellIndex { row: to, column }).hue(self.hue(it.backend)))
         };
         table.arrows = self.moved().enumerate().filter_map(arrow).collect();
         table

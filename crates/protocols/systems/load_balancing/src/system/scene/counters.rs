@@ -1,5 +1,6 @@
 //! The headline numbers. Which ones appear depends only on the settings.
 
+use netsplit_sim::history::OutcomeCounts;
 use netsplit_sim::scene::{Counter, Tone, duration};
 use netsplit_sim::text;
 use netsplit_sim::time::SECOND;
@@ -10,7 +11,7 @@ use crate::system::params::Hedge;
 
 pub(super) fn all(pool: &Pool<'_>, demand: &Demand) -> Vec<Counter> {
     let tally = &pool.context.core.tally;
-    let (answered, failed) = tally.last_second(pool.context.now());
+    let OutcomeCounts { ok: answered, failed } = tally.last_second(pool.context.now());
     let tone = if failed > answered { Tone::Bad } else { Tone::Normal };
     vec![
         Counter::answered_per_second(answered).tone(tone),

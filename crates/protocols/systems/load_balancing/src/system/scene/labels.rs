@@ -8,7 +8,7 @@ use super::REQUEST_HUE;
 use super::pool::{Member, Pool};
 use crate::system::balancer::Balancer;
 use crate::system::router::Router;
-use netsplit_parts::client::Client;
+use netsplit_parts::client::{ScheduleBacklog, Client};
 
 /// A queue of this length is a warning, unless it is short for the number of workers.
 pub(super) const LONG_QUEUE: u64 = 10;
@@ -138,7 +138,7 @@ fn balancer_state(pool: &Pool<'_>, node: u32, balancer: &Balancer) -> Note {
 
 /// Labels the clients that stand out. The others show their latest outcome.
 fn client_labels(pool: &Pool<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabel> {
-    let sent = |client: &Client| client.counts().0 + client.counts().1 + client.in_flight() as u64;
+    let sent = |client: &Client| client.counts().ok + client.counts().failed + client.in_flight() as u64;
     let total: u64 = clients.iter().map(|(_, client)| sent(client)).sum();
     let router = pool.router();
     let label = |(index, (node, client)): (usize, &(usize, &Client))| {
@@ -157,7 +157,7 @@ fn client_labels(pool: &Pool<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabel
 
 /// Describes a client that is behind its schedule, or whose open requests are mostly retries.
 fn client_backlog(client: &Client, elapsed: Nanos) -> Option<String> {
-    if let Some((lag, _)) = client.schedule_backlog(elapsed).filter(|(lag, _)| *lag >= NOTICEABLE_LAG) {
+    if let Some(ScheduleBacklog { delay: lag, .. }) = client.schedule_backlog(elapsed).filter(|ScheduleBacklog { delay: lag, .. }| *lag >= NOTICEABLE_LAG) {
         return Some(text!("scene-lb-behind-schedule", time = duration(lag)));
     }
     let retries = client.retries_in_flight()?;
@@ -167,6 +167,6 @@ fn client_backlog(client: &Client, elapsed: Nanos) -> Option<String> {
 
 /// Returns a client's balancer, if the router's last change moved the client there.
 fn new_balancer(pool: &Pool<'_>, router: &Router, client: usize) -> Option<u32> {
-    let before = router.previous_balancers.0.get(client).copied().flatten()?;
+    let before = router.previous_balancers.get(client).copied().flatten()?;
     router.balancer(*pool.config.flows.get(client)?).filter(|balancer| *balancer != before)
 }

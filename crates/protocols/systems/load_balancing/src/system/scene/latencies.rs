@@ -15,7 +15,7 @@ pub(super) fn add_board(scene: &mut Scene, pool: &Pool<'_>) {
     let oldest = balancer.oldest_call().map(|(began, copy_began)| {
         OpenRequest::new(now.saturating_sub(began), copy_began.map(|at| at.saturating_sub(began)))
     });
-    let latencies = Vec::from(balancer.latencies.0.clone());
+    let latencies = Vec::from((*balancer.latencies).clone());
     let service = &backend.server.config.settings.service;
     scene.board = Some(Board::Clocks(latency_board::board(latencies, oldest, service)));
     scene.legend = latency_board::legend();

@@ -1,6 +1,6 @@
 //! The key space board: each client's balancer before and after the router's last change.
 
-use netsplit_sim::scene::{Board, Chip, Fill, Header, Scene, Span, Tone, Track, Tracks};
+use netsplit_sim::scene::{AxisTick, Board, Chip, Fill, Header, Scene, Span, Tone, Track, Tracks};
 use netsplit_sim::text;
 
 use super::pool::Pool;
@@ -17,7 +17,7 @@ pub(super) fn add_board(scene: &mut Scene, pool: &Pool<'_>, router: &Router) {
     rows[2].header.id = "moved-clients".to_owned();
     for (client, flow) in flows.iter().enumerate() {
         let now = router.balancer(*flow);
-        let before = router.previous_balancers.0.get(client).copied().flatten().or(now);
+        let before = router.previous_balancers.get(client).copied().flatten().or(now);
         let cell = || Span::cells(client as u64, client as u64 + 1);
         let assigned = |balancer: u32| cell().label(pool.context.name(balancer)).hue(balancer + 1);
         if let Some(balancer) = before {
@@ -36,7 +36,7 @@ pub(super) fn add_board(scene: &mut Scene, pool: &Pool<'_>, router: &Router) {
         Tracks::new(text!("scene-lb-routing"), 0, flows.len() as u64).scale("scene-lb-scale-clients");
     tracks.ticks = (0..flows.len())
         .step_by(TICK_STEP)
-        .map(|client| (client as u64, format!("c{}", client + 1)))
+        .map(|client| AxisTick { position: client as u64, label: format!("c{}", client + 1) })
         .collect();
     tracks.rows = rows.into();
     scene.board = Some(Board::KeySpace(tracks));

@@ -9,7 +9,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 use crate::scene::members::Members;
 use crate::sharded::routing_table::{FIRST_METADATA_KEY, KeyPosition, Move, RoutingTable};
 use crate::sharded::{Member, Phase, Plan, Router, Shard, Stage, view};
-use netsplit_parts::client::Client;
+use netsplit_parts::client::{OpenOperation, Client};
 use netsplit_parts::names::format_key;
 
 /// How long an aborted migration stays on the board.
@@ -156,7 +156,7 @@ impl<'a> Snapshot<'a> {
 
     /// The shard that a client's request is waiting for, because it has no working primary.
     pub(super) fn awaited_shard(&self, client: &Client) -> Option<u8> {
-        let (operation, _) = client.oldest_open()?;
+        let OpenOperation { operation, .. } = client.oldest_open()?;
         let owner = self.table.owner(self.plan.position_of(operation.key))?;
         (!self.shards.get(usize::from(owner))?.is_available()).then_some(owner)
     }
@@ -233,12 +233,12 @@ fn migrations(shards: &[ShardSet<'_>], context: &SceneContext<'_>) -> Vec<Migrat
 /// The migration that a shard is receiving or has just given up, as it looks if its donor is gone.
 fn unattended_migration(recipient: &Shard, context: &SceneContext<'_>) -> Option<Migration> {
     let recipient_node = recipient.server.id.0;
-    let endpoints = (recipient.last_donor.0.map_or(recipient_node, |donor| donor.0), recipient_node);
+    let endpoints = (recipient.last_donor.map_or(recipient_node, |donor| donor.0), recipient_node);
     if let Some(receipt) = &recipient.incoming {
         let migration = Migration { range: receipt.migration, status: Status::Interrupted, endpoints };
         return (receipt.stage != Stage::Committed).then_some(migration);
     }
-    let (range, at) = recipient.last_abort.0?;
+    let (range, at) = (*recipient.last_abort)?;
     (context.status(recipient_node).elapsed < at + ABORTED_FOR).then_some(Migration {
         range,
         status: Status::Aborted,

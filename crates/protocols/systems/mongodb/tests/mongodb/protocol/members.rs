@@ -34,9 +34,9 @@ fn run(setup: &Setup, faults: Vec<Fault>, until: Nanos) -> Run {
     sim.drain(&mut observations);
     for Observation { time, node, kind, .. } in observations {
         match kind {
-            ObservationKind::Note(text, _) => notes.push((time, node.0, text.id)),
-            ObservationKind::Invoke(operation, _) => open.push((node, operation, time)),
-            ObservationKind::Complete(number, outcome, _) => {
+            ObservationKind::Note { text, .. } => notes.push((time, node.0, text.id)),
+            ObservationKind::Invoke { operation, .. } => open.push((node, operation, time)),
+            ObservationKind::Complete { number, outcome, .. } => {
                 let invocation =
                     open.iter().find(|(client, operation, _)| (*client, operation.number) == (node, number));
                 let (_, operation, started) = invocation.expect("it began");

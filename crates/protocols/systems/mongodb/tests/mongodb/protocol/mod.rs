@@ -44,8 +44,8 @@ fn costs(setup: &Setup) -> Vec<(Nanos, usize)> {
     sim.drain(&mut observations);
     for Observation { time, kind, .. } in observations {
         match kind {
-            ObservationKind::Invoke(..) => started = time,
-            ObservationKind::Complete(_, outcome, _) => {
+            ObservationKind::Invoke { .. } => started = time,
+            ObservationKind::Complete { outcome, .. } => {
                 assert!(matches!(outcome, Outcome::Ok(_)), "{outcome:?}");
                 spans.push((started, time - started));
             }

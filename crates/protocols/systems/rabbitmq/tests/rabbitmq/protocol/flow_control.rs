@@ -77,7 +77,7 @@ fn a_publisher_is_400_messages_ahead_of_a_classic_queue_at_most() {
     sim.drain(&mut observations);
     for Observation { time, node, kind, .. } in observations {
         if time >= 3 * SECOND
-            && let ObservationKind::Complete(_, Outcome::Ok(_), _) = kind
+            && let ObservationKind::Complete { outcome: Outcome::Ok(_), .. } = kind
         {
             answers[node.index() - 3] += 1;
         }
@@ -165,7 +165,7 @@ fn publishers_to_a_classic_queue_are_served_after_random_faults() {
         sim.drain(&mut observations);
         for Observation { time, node, kind: what, .. } in observations {
             match what {
-                ObservationKind::Complete(number, Outcome::Ok(_), _)
+                ObservationKind::Complete { number, outcome: Outcome::Ok(_), .. }
                     if number < Operation::FIRST_BACKGROUND && time > 100 * SECOND =>
                 {
                     answers[node.index() - 5] += 1;

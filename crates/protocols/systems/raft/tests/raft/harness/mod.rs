@@ -141,7 +141,7 @@ pub fn set(settings: &mut Settings, id: &str, value: Setting) {
     let choice = |id: &str, choice: &str| {
         let param = RAFT.params.iter().find(|param| param.id == id).expect("declared");
         let netsplit_sim::declare::Kind::Choice(options) = param.kind else { panic!("{id} is no choice") };
-        options.iter().find(|(option, _)| *option == choice).expect("an option").0
+        options.iter().find(|option| **option == choice).expect("an option")
     };
     let value = match value {
         On => Value::Bool(true),
@@ -234,7 +234,7 @@ impl Observer {
     fn record_observations(&mut self) {
         for observation in self.observations.drain(..) {
             match observation.kind {
-                ObservationKind::Invoke(op, _) => {
+                ObservationKind::Invoke { operation: op, .. } => {
                     let call = match op.function {
                         Function::Read => Call::Read { key: op.key },
                         _ => Call::Write { key: op.key, value: op.value },
@@ -244,7 +244,7 @@ impl Observer {
                         self.history.invoke(self.processes, call, observation.time, observation.event);
                     self.open.insert((observation.node.0, op.number), record);
                 }
-                ObservationKind::Complete(number, outcome, _) => {
+                ObservationKind::Complete { number, outcome, .. } => {
                     let Some(record) = self.open.remove(&(observation.node.0, number)) else { continue };
                     let cause = checker::Cause::Timeout;
                     let outcome = match outcome {
