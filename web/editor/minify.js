@@ -4,6 +4,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { argv } from 'node:process';
 import { transformSync } from 'esbuild';
 
-// Variables keep their names, because web/files.js looks for `lang` in the URLs of a script.
-const { code } = transformSync(readFileSync(argv[2], 'utf8'), { minifyWhitespace: true, charset: 'utf8' });
+const source = readFileSync(argv[2], 'utf8');
+// web/files.js looks for `lang` in the URLs of a script, so the variables of a script with such a URL keep their names.
+const options = source.includes('${lang}') ? { minifyWhitespace: true } : { minify: true };
+const { code } = transformSync(source, { ...options, charset: 'utf8' });
 writeFileSync(argv[2], code);

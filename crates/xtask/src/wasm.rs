@@ -220,6 +220,15 @@ fn optimize(package: &str, out_dir: &Path) -> Result {
         "-O1",
         // The first KiB of memory is unused. Saves 0.6%.
         "--low-memory-unused",
+        // These stay within a function. Together they save about 1%.
+        "--optimize-added-constants-propagate",
+        "--simplify-locals",
+        "--code-folding",
+        "--merge-blocks",
+        "--remove-unused-brs",
+        "--coalesce-locals",
+        "--reorder-locals",
+        "--vacuum",
         // Grouping the methods of each type improves compression. Saves 0.6%.
         "--reorder-functions-by-name",
         // Validation takes a fifth of the time. `split` validates the page, and the tests run the API.
