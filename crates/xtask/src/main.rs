@@ -94,7 +94,7 @@ Test:
                                 --verbose: also list the unsupported cases
   isolation FILE...             Replay recordings from PostgreSQL and MySQL (see docs/sql.md). Fails if a case does
   fmt                           Format all Rust code
-  renew                         Format, then update the trace hashes, accepted names and generated docs
+  renew                         Format, then update the trace hashes, accepted names, snapshots and generated docs
 
 Measure:
   bench [ARGS]                  Compare the engine's speed with other simulators

@@ -6,9 +6,9 @@ use crate::Result;
 use crate::shell::{cargo, command, log, run};
 use crate::workspace::{PRODUCT_PACKAGES, root};
 
-/// The tests that compare a generated file with the code. They overwrite the file instead if `NETSPLIT_BLESS`
-/// or `NETSPLIT_DOCS` is set.
-const GENERATING_TESTS: [&str; 4] = [
+/// The tests that compare a generated file with the code. They overwrite the file instead if `NETSPLIT_BLESS`,
+/// `NETSPLIT_DOCS` or `INSTA_UPDATE` is set.
+const GENERATING_TESTS: [&str; 5] = [
     // The trace hashes of the gallery's scenarios.
     "the_gallery_matches_its_golden_hashes",
     // The list of names that scenario documents may use.
@@ -17,6 +17,8 @@ const GENERATING_TESTS: [&str; 4] = [
     "the_reference_is_that_of_this_version",
     // `docs/fidelity.md`
     "the_fidelity_page_is_up_to_date",
+    // The command's explanations, scorecards and reports.
+    "command::snapshots::",
 ];
 
 /// Runs rustfmt with `flags` on the workspace, and on the fuzz targets, which are outside it.
@@ -30,14 +32,14 @@ pub fn rustfmt(flags: &[&str]) -> Result {
 /// Formats the code, then regenerates the files of [`GENERATING_TESTS`].
 pub fn update_generated_files() -> Result {
     rustfmt(&[])?;
-    log("renew: updating the trace hashes, the accepted names and the tables in docs/");
+    log("renew: updating the trace hashes, the accepted names, the snapshots and the tables in docs/");
     // The packages and the profile match `cargo xtask test --quick`, so the two commands share one build.
     run(cargo()
         .args(["test", "--no-fail-fast", "--test", "all"])
         .args(PRODUCT_PACKAGES)
         .arg("--")
         .args(GENERATING_TESTS)
-        .envs([("NETSPLIT_BLESS", "1"), ("NETSPLIT_DOCS", "write")]))?;
+        .envs([("NETSPLIT_BLESS", "1"), ("NETSPLIT_DOCS", "write"), ("INSTA_UPDATE", "always")]))?;
     log("renew: review `git diff`. If a released scenario's hash changed, increase a semantics number");
     Ok(())
 }

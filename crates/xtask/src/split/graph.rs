@@ -39,7 +39,8 @@ impl<'a> Graph<'a> {
             Some(names.split(' ').map(|name| name.trim_start_matches(SYSTEM_CRATE_PREFIX)).collect())
         };
 
-        let (mut edges, mut entries) = (Vec::<Vec<u32>>::new(), Entries::new());
+        let mut edges = Vec::<Vec<u32>>::new();
+        let mut entries = Entries::new();
         for function in 0..first_slot {
             let pointers = relocations.functions.get(module.name(function)).map_or(&[][..], Vec::as_slice);
             entries.extend(pointers.iter().find_map(marked_parts).map(|parts| (function, parts)));
@@ -60,7 +61,8 @@ impl<'a> Graph<'a> {
         for &node in self.entries.keys().chain(&roots) {
             covered[node as usize] = true;
         }
-        let (mut reached, mut next) = (roots, 0);
+        let mut reached = roots;
+        let mut next = 0;
         while let Some(&node) = reached.get(next) {
             for &target in &self.edges[node as usize] {
                 if !std::mem::replace(&mut covered[target as usize], true) {

@@ -68,13 +68,16 @@ pub struct Output {
 
 /// Splits the module `finished`, which was made from the linker's output `linked`. Both must have a name section.
 pub fn split(finished: &[u8], linked: &[u8], parts: &Parts) -> Result<Output> {
-    let (module, relocations) = (Module::parse(finished)?, Relocations::parse(linked)?);
+    let module = Module::parse(finished)?;
+    let relocations = Relocations::parse(linked)?;
     let graph = Graph::new(&module, &relocations);
     let plan = plan::plan(&graph, parts)?;
     let writer = Writer::new(&module, &relocations, &graph.entries, &plan);
     let main_module = writer.encode_main_module()?;
     let version = content_hash(&[finished, &main_module, format!("{:?}", parts.bases).as_bytes()]);
-    let (mut encoded, mut mentioned_ids, mut listing) = (BTreeMap::new(), MentionedIds::new(), String::new());
+    let mut encoded = BTreeMap::new();
+    let mut mentioned_ids = MentionedIds::new();
+    let mut listing = String::new();
     for (name, contents) in &plan {
         if name != MAIN {
             encoded.insert(name.clone(), writer.encode_part(contents, &version)?);

@@ -59,7 +59,8 @@ impl<'a> Relocations<'a> {
                 && !flags.contains(SymbolFlags::ABSOLUTE)
                 && let Some(segment) = module.data.get(place.index as usize)
             {
-                let (start, end) = (place.offset as usize, (place.offset + place.size) as usize);
+                let start = place.offset as usize;
+                let end = (place.offset + place.size) as usize;
                 let offset = segment.file_offset + u64::from(place.offset);
                 symbol.pointers.extend(pointers_in(offset..offset + u64::from(place.size)));
                 symbol.range = if place.index as usize == constants { start..end } else { 0..0 };

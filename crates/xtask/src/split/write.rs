@@ -61,7 +61,8 @@ impl<'a> Writer<'a> {
     }
 
     pub fn encode_main_module(&self) -> Result<Vec<u8>> {
-        let (module, contents) = (self.module, &self.plan[MAIN]);
+        let module = self.module;
+        let contents = &self.plan[MAIN];
         let need_index = module.import_count();
         let own_functions: Vec<u32> = contents.functions.range(need_index..).copied().collect();
         // The original imports keep their indices.

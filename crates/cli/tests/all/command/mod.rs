@@ -13,6 +13,7 @@ mod review;
 mod scorecard;
 mod search;
 mod secrets;
+mod snapshots;
 mod stored;
 mod usage;
 
