@@ -38,7 +38,7 @@ fn phrase_words(language: &Language) -> BTreeSet<&str> {
 /// Returns the texts in a node's frame that a system may localize.
 fn node_texts(node: NodeFrame) -> Vec<String> {
     let mut texts = vec![node.caption];
-    texts.extend(node.facts.into_iter().filter(|FactFrame { label, .. }| !label.is_empty()).map(|FactFrame { value, .. }| value));
+    texts.extend(node.facts.into_iter().filter(|fact| !fact.label.is_empty()).map(|FactFrame { value, .. }| value));
     texts.extend(node.tables.into_iter().flat_map(|TableFrame { rows, .. }| rows).map(|TableRowFrame { value, .. }| value));
     texts.extend(node.strips.into_iter().flat_map(|StripFrame { ranges, .. }| ranges).map(|RangeFrame { label, .. }| label));
     texts.extend(

@@ -136,7 +136,7 @@ impl Distribution {
                     }
                     remaining -= weight;
                 }
-                components.last().map_or(0, |MixtureComponent { distribution: component, .. }| component.sample(draw::keyed(bits, 1)))
+                components.last().map_or(0, |component| component.distribution.sample(draw::keyed(bits, 1)))
             }
             Self::Empirical(quantiles) => match quantiles.as_slice() {
                 [] => 0,

@@ -74,13 +74,15 @@ fn mean_delay(experiment: &Experiment, fault: &Fault) -> Option<f64> {
     trial.run(fault.at.0.saturating_add(TRIAL_TIME), TRIAL_EVENTS);
     // Each part of a design has its own engine, with its share of the fault.
     let members = trial.members().iter().map(|member| member.simulation().core());
-    let (mut count, mut total) = (0, 0.0);
+    let mut count = 0;
+    let mut total = 0.0;
     for core in members.chain([trial.core()]) {
         if let Some(Entry::Fault(scheduled)) = core.entries.last()
             && scheduled.at == fault.at.0
         {
             for (affected, delay) in delays(core, scheduled) {
-                (count, total) = (count + affected, total + delay);
+                count += affected;
+                total += delay;
             }
         }
     }
@@ -89,7 +91,8 @@ fn mean_delay(experiment: &Experiment, fault: &Fault) -> Option<f64> {
 
 /// Returns what a fault has affected, as pairs of a number of jobs or messages and their total delay.
 fn delays(core: &Core, fault: &fault::Fault) -> Vec<(Nanos, f64)> {
-    let (from, to) = (core.selected(&fault.from), core.selected(&fault.to));
+    let from = core.selected(&fault.from);
+    let to = core.selected(&fault.to);
     if let FaultKind::Slow(_) = fault.kind {
         return from.iter().map(|node| core.slowed_work(*node)).map(|work| (work.jobs, work.delay)).collect();
     }

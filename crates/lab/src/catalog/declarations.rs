@@ -163,7 +163,7 @@ pub(super) fn declare_algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
             .collect(),
         messages: message_labels(algorithm).into_iter().map(str::to_owned).collect(),
         // The old names of message kinds, which documents may still use.
-        former: algorithm.former.iter().map(|FormerMessage { name: old_name, .. }| (*old_name).to_owned()).collect(),
+        former: algorithm.former.iter().map(|message| (message.name).to_owned()).collect(),
         actions: algorithm
             .actions
             .iter()
@@ -295,7 +295,7 @@ fn localized_param(algorithm: &Algorithm, param: &Param) -> ParamDecl {
     decl.group = labels::param_group(algorithm, param);
     if let (ParamKind::Choice { options }, Kind::Choice(declared_options)) = (&mut decl.kind, param.kind) {
         for ((_, label), option) in options.iter_mut().zip(declared_options) {
-            *label = labels::param_option(algorithm, param, *option);
+            *label = labels::param_option(algorithm, param, option);
         }
     }
     decl

@@ -96,7 +96,8 @@ pub(crate) fn is_too_slow_or_lossy(experiment: &Experiment, promise: &Promise) -
 /// The time from which a setting makes a backend return errors, if the promise needs working
 /// backends.
 pub(crate) fn backend_fails_from(experiment: &Experiment, promise: &Promise) -> Option<Nanos> {
-    let (instance, errors_from) = (experiment.instance(), fault_model(experiment).errors_from?);
+    let instance = experiment.instance();
+    let errors_from = fault_model(experiment).errors_from?;
     // `OthersCarry` assumes that the remaining backends can carry the whole load.
     let needs_backends =
         |condition: &Condition| matches!(condition, Condition::BackendsWork | Condition::OthersHaveCapacity);
@@ -138,7 +139,8 @@ fn lost_no_writes(experiment: &Experiment, crash: &Disruption, roles: Roles) -> 
 
 /// The time of the first message that a fault on links has cut off or lost, or its start if that is unknown.
 fn blocks_messages_from(experiment: &Experiment, span: &FaultSpan) -> Option<Nanos> {
-    let (recorder, fault) = (&experiment.recorder, &span.fault);
+    let recorder = &experiment.recorder;
+    let fault = &span.fault;
     // A cut also blocks resets, which the engine does not send as messages. They follow a crash, a restart, or a
     // message to a dead process, which passes the cut only if that is one-way.
     let is_one_way = fault.directed || fault.kind == FaultKind::OneWay;
@@ -264,7 +266,8 @@ pub(crate) fn conditions_broken_since(experiment: &Experiment, conditions: &[Con
         times.extend(breaking.map(|(at, _)| at));
     }
     // Delays break a condition once they add up to more than the tolerance. Faults are in the order of their starts.
-    let (tolerance, mut total) = (tolerance(experiment, conditions), 0_u64);
+    let tolerance = tolerance(experiment, conditions);
+    let mut total = 0_u64;
     for (disruption, delay) in disruptions.iter().zip(delays) {
         total = total.saturating_add(delay);
         if total > tolerance {

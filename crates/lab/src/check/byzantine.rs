@@ -18,7 +18,7 @@ pub(super) fn onsets(experiment: &Experiment) -> impl Iterator<Item = (Nanos, No
         let (FaultKind::Byzantine, &[Selector::Node(twin)]) = (&fault.kind, &fault.from[..]) else {
             return None;
         };
-        let had_effect = experiment.recorder.no_op_entries.iter().all(|NoOpEntry { entry: no_op, .. }| *no_op != index);
+        let had_effect = experiment.recorder.no_op_entries.iter().all(|entry| entry.entry != index);
         had_effect.then_some((entry.at, experiment.simulation.core().identity(twin)))
     })
 }

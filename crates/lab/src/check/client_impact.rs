@@ -138,7 +138,7 @@ pub(crate) fn client_impact(experiment: &Experiment, from: Nanos) -> ClientImpac
         }
     }];
     // The second sentence counts the lost writes. If none are known, a consistency violation takes its place.
-    let has_violation = || experiment.checks().violations().iter().any(|EventMark { time, .. }| *time >= from);
+    let has_violation = || experiment.checks().violations().iter().any(|mark| mark.time >= from);
     if lost_writes.unwrap_or(0) == 0 && has_violation() {
         sentences.push(translate("ending-contradicted", &[]));
     } else {

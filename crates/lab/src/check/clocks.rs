@@ -89,7 +89,8 @@ pub(super) fn clocks_wrong_from(
     roles: Roles,
 ) -> Option<Nanos> {
     let is_listed = |it: &&Disruption| it.is_on_clocks() && condition.is_broken_by(it.kind);
-    let (mut faults, mut times) = (Vec::new(), vec![0, experiment.duration()]);
+    let mut faults = Vec::new();
+    let mut times = vec![0, experiment.duration()];
     for fault in disruptions.iter().filter(is_listed) {
         times.extend([fault.span.fault.at, fault.span.end]);
         faults.push((&fault.span, fault.victims(experiment, roles)));
@@ -117,7 +118,8 @@ pub(super) fn clocks_wrong_from(
     // A timer that is already set keeps its rate, so clocks that all slow down fall behind their own timers.
     let mut fastest = if is_relative { f64::MIN } else { 0.0 };
     for period in times.windows(2).take_while(|period| period[0] < experiment.duration()) {
-        let (from, to) = (period[0], period[1]);
+        let from = period[0];
+        let to = period[1];
         let (low, high) = extremes(step_at, from);
         // A clock that is set back always counts. At the start of the run, it stands still until it reaches 0.
         allowance -= match condition {

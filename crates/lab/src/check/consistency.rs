@@ -66,7 +66,8 @@ fn grade_object(experiment: &Experiment, promise: &Promise, summary: &ObjectSumm
 
 /// The verdict at the cursor, based on as much of the history as the online checker has processed.
 pub(super) fn consistency(experiment: &Experiment) -> Option<Consistency> {
-    let (checker, event) = (experiment.instance().checker(), experiment.events());
+    let checker = experiment.instance().checker();
+    let event = experiment.events();
     let promises = experiment.instance().promises();
     let mut verdicts = Vec::new();
     for (object_index, summary) in checker.summaries(experiment.instance().history(), event) {

@@ -22,7 +22,8 @@ const SPARE_TIME_DIVISOR: u64 = 10;
 
 /// The total delay that breaks none of the conditions.
 pub(super) fn tolerance(experiment: &Experiment, conditions: &[Condition]) -> Nanos {
-    let (settings, model) = (experiment.instance().settings(), fault_model(experiment));
+    let settings = experiment.instance().settings();
+    let model = fault_model(experiment);
     // A parameter that the algorithm lacks reads as 0.
     let timers = model.timers.iter().chain(&model.reply_timeout).map(|id| settings.duration(id));
     let heartbeat = model.heartbeat.map_or(0, |id| settings.duration(id));

@@ -242,7 +242,8 @@ pub(super) fn disks_lost_at(
         .filter(|it| matches!(it.kind, FaultType::DiskLost | FaultType::Byzantine))
         .collect();
     small::sort_by_key(&mut losses, |loss| loss.span.fault.at);
-    let (mut lost, mut has_lost_disk) = (Set::new(), false);
+    let mut lost = Set::new();
+    let mut has_lost_disk = false;
     for loss in losses {
         for node in loss.victims(experiment, pool.roles) {
             lost.add(experiment.simulation.core().identity(node).0);

@@ -67,7 +67,8 @@ fn requests_need_leader(algorithm: &Algorithm) -> bool {
 
 /// Like [`startup`], but as far as `metrics` go.
 pub(crate) fn startup_within(experiment: &Experiment, metrics: &OperationMetrics) -> Option<Startup> {
-    let (early, algorithm) = (metrics.early_failures, experiment.instance().algorithm());
+    let early = metrics.early_failures;
+    let algorithm = experiment.instance().algorithm();
     let Period { from: first_sent, to: last_sent } = early.sent?;
     let initial_state = || experiment.time_travel.starting_point(&|position| position.events == 0).0;
     let has_fault_by = |time| experiment.faults().iter().any(|fault| !fault.no_effect && fault.from <= time);

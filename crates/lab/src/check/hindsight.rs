@@ -29,7 +29,8 @@ pub(super) fn withdraw_late_excuses(
 ) {
     let promises = experiment.instance().promises();
     // Most promises share their assumptions, so keep the results from just before the last time that was checked.
-    let (mut checked_before, mut earlier_results) = (None, Vec::new());
+    let mut checked_before = None;
+    let mut earlier_results = Vec::new();
     for result in results.iter_mut().filter(|result| is_doubtful(result)) {
         // An isolation level is not a promise itself, so it takes the assumptions of the promise about transactions.
         let promise = promise_implying(&promises, &result.id)

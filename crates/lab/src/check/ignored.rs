@@ -131,7 +131,7 @@ pub(super) fn replaced_value(scenario: &Scenario) -> Option<String> {
 pub(super) fn refused_entries(experiment: &Experiment) -> Vec<String> {
     let Experiment { scenario, recorder, timeline, .. } = experiment;
     let mut warnings: Map<&str, String> = Map::default();
-    for NoOpEntry { entry, .. } in recorder.no_op_entries.iter().filter(|NoOpEntry { event, .. }| *event <= experiment.events()) {
+    for NoOpEntry { entry, .. } in recorder.no_op_entries.iter().filter(|entry| entry.event <= experiment.events()) {
         let (id, argument, subject, at) = match timeline.origin(*entry) {
             Some(Origin::Action(index)) => {
                 let action = &scenario.actions[index];

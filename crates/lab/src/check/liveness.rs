@@ -91,7 +91,8 @@ fn find_stalls_by(experiment: &Experiment, client_of: &dyn Fn(u64) -> Option<u32
 /// A circuit breaker or a backoff turns an outage into such a period, which has only short stalls.
 fn find_silences(experiment: &Experiment) -> Vec<Stall> {
     let history = experiment.instance().history();
-    let (mut periods, mut failed_at) = (Vec::new(), None);
+    let mut periods = Vec::new();
+    let mut failed_at = None;
     for record in history.prefix(experiment.events()).iter().filter(|record| history.is_workload(record)) {
         match &record.entry {
             Event::Complete { outcome: Outcome::Ok(_), .. } => {
@@ -133,7 +134,8 @@ fn find_stalls_in_buckets(experiment: &Experiment) -> Vec<Stall> {
 /// the earlier ones. `grace_periods` must be sorted by start time.
 fn unexcused_parts(stall: Period, grace_periods: &[GracePeriod]) -> Vec<(Period, Nanos)> {
     let mut parts = Vec::new();
-    let (mut from, mut recovered_by) = (stall.from, 0);
+    let mut from = stall.from;
+    let mut recovered_by = 0;
     for grace in grace_periods.iter().take_while(|grace| grace.period.from < stall.to) {
         if grace.period.from > from {
             parts.push((Period { from, to: grace.period.from }, recovered_by));
@@ -154,7 +156,8 @@ fn is_violation(stall: Period, grace_periods: &[GracePeriod]) -> bool {
 
 /// Runs the scenario again up to the cursor, with the samples that show overload and waits for an operator.
 fn replay_with_samples(experiment: &Experiment) -> Experiment {
-    let (scenario, algorithm) = (experiment.scenario.clone(), experiment.instance().algorithm());
+    let scenario = experiment.scenario.clone();
+    let algorithm = experiment.instance().algorithm();
     let mut replay = Experiment::open_unchecked(scenario, algorithm, Options::SAMPLED);
     while !replay.advance(experiment.now(), u64::MAX).done {}
     replay
@@ -259,7 +262,9 @@ fn long_stall_evidence(
     long_stalls: Vec<Stall>,
     grace_periods: &[GracePeriod],
 ) -> Option<Evidence> {
-    let (mut unexcused, mut overloaded, mut server) = (Vec::new(), Vec::new(), None);
+    let mut unexcused = Vec::new();
+    let mut overloaded = Vec::new();
+    let mut server = None;
     for stall in long_stalls.iter().filter(|stall| is_violation(stall.period, grace_periods)) {
         match overloaded_server(experiment, promise, stall.period, grace_periods) {
             Some(culprit) => {

@@ -309,7 +309,8 @@ impl<'a> ModelChecker<'a> {
     /// Checks all four session guarantees. Returns `None` if linearizability already implies them.
     fn session_report(&self, step_budget: u64) -> Option<&session::Report> {
         let report = self.session_report.get_or_init(|| {
-            let (operations, order) = (self.operations(), self.version_order());
+            let operations = self.operations();
+            let order = self.version_order();
             if session::hold_if_linearizable(operations, order) && self.is_linearizable(step_budget) {
                 return None;
             }

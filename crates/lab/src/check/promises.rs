@@ -272,7 +272,8 @@ pub(super) fn check_system(experiment: &Experiment, request: CheckRequest<'_>) -
                 !grade.is_violation() || (grade, invariant.grade) == (Grade::AssumptionBroken, Grade::Broken)
             };
             if let Some(result) = promise.filter(|it| is_milder(it.grade)) {
-                (result.grade, result.first) = (invariant.grade, invariant.first);
+                result.grade = invariant.grade;
+                result.first = invariant.first;
                 result.number = result.number.max(invariant.number);
                 result.sentence.clone_from(&invariant.sentence);
                 result.gist = invariant.gist;

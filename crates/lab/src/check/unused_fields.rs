@@ -57,7 +57,8 @@ fn workload_warnings(experiment: &Experiment) -> Vec<String> {
 
 /// The fields whose values the author chose. A document that started as a new scenario or a figure also has netsplit's values.
 fn chosen_workload_fields(scenario: &Scenario) -> Vec<String> {
-    let (pattern, algorithm) = (&scenario.system.pattern, &scenario.system.algorithm);
+    let pattern = &scenario.system.pattern;
+    let algorithm = &scenario.system.algorithm;
     let mut starters = vec![default_scenario(pattern, algorithm), workbench_scenario(pattern, algorithm)];
     // A figure keeps the author's workload if the system has no clients.
     starters.extend(capabilities_of(scenario).accepts_clients.then(|| figure_defaults::defaults(scenario)));
@@ -70,7 +71,8 @@ fn chosen_workload_fields(scenario: &Scenario) -> Vec<String> {
 }
 
 fn workload_reason(experiment: &Experiment, field: &str) -> Option<Reason> {
-    let (workload, instance) = (&experiment.scenario.workload, experiment.instance());
+    let workload = &experiment.scenario.workload;
+    let instance = experiment.instance();
     let uses = (instance.algorithm().uses)(instance.settings());
     let objects = instance.algorithm().operations;
     match field {

@@ -83,7 +83,8 @@ impl Diagnostics<'_> {
 
 /// The main instance's warnings about its settings, and one for a run that is too short.
 pub(super) fn system_warnings(experiment: &Experiment) -> Vec<String> {
-    let (scenario, instance) = (&experiment.scenario, experiment.instance());
+    let scenario = &experiment.scenario;
+    let instance = experiment.instance();
     let mut setup = system_setup(scenario, instance.algorithm());
     setup.settings.set_attachment(instance.settings().attachment().to_vec());
     let short_run = (scenario.duration.0 < step_interval(scenario))

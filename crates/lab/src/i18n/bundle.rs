@@ -57,7 +57,8 @@ pub fn install(bundle: &'static str) {
 /// Adds an excerpt, in the format of a bundle. Excerpts are ignored once there is a complete bundle.
 pub fn add_excerpt(excerpt: &'static str) {
     // Walk along the list until a link is empty, which takes the excerpt.
-    let (mut link, mut excerpt) = (&FIRST_EXCERPT, Some(excerpt));
+    let mut link = &FIRST_EXCERPT;
+    let mut excerpt = Some(excerpt);
     while excerpt.is_some() {
         link = &link.get_or_init(|| Box::new(Bundle::new(excerpt.take().unwrap_or_default()))).next_excerpt;
     }

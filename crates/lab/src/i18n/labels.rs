@@ -11,7 +11,7 @@ use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::{self, Algorithm, Preset};
 use netsplit_scenario::ParamValue;
 use netsplit_scenario::catalogue::{ParamDecl, ParamKind};
-use netsplit_sim::declare::{ActionKind, MessageKind, Param, Promise, Role, Series, Shape};
+use netsplit_sim::declare::{ActionKind, MessageKind, Param, Promise, Role, Series};
 use netsplit_sim::history::Function;
 
 use crate::i18n::numbers::group_digits;

@@ -141,7 +141,8 @@ fn format_long_duration(nanos: u64) -> String {
 
 /// Formats a time to the millisecond: "12.480 s", or "3:40:02.480" from one hour on.
 pub fn format_time(nanos: u64) -> String {
-    let (separator, millis) = (decimal_separator(), nanos / 1_000_000 % 1000);
+    let separator = decimal_separator();
+    let millis = nanos / 1_000_000 % 1000;
     if nanos < HOUR {
         format!("{}{separator}{millis:03} s", nanos / 1_000_000_000)
     } else {
@@ -177,9 +178,11 @@ pub fn format_number(value: f64) -> String {
         return "–".to_owned();
     }
     // Each place that is missing before the point adds one after it: 153, 15.3, 1.53, 0.153, 0.0153.
-    let (mut places, mut scaled) = (0, value.abs());
+    let mut places = 0;
+    let mut scaled = value.abs();
     while scaled > 0.0 && scaled < 100.0 && places < 9 {
-        (places, scaled) = (places + 1, scaled * 10.0);
+        places += 1;
+        scaled *= 10.0;
     }
     let digits = format_decimal(value.abs(), places);
     let digits = match places {

@@ -5,7 +5,7 @@
 
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::workload::{Arrivals, Workload};
-use netsplit_protocols::registry::{ServerCount, FormerMessage, NodeZone, self, Algorithm, Setup};
+use netsplit_protocols::registry::{ServerCount, NodeZone, self, Algorithm, Setup};
 use netsplit_scenario::document::MessageLatencies;
 use netsplit_scenario::{
     Distribution, Mode, Params, Problem, ProblemMessage, Problems, Scenario, System, Transport,

@@ -11,7 +11,7 @@ use netsplit_sim::instance::NestedObservation;
 use netsplit_sim::small;
 use netsplit_sim::trace::{Kind, Record};
 
-pub use netsplit_sim::trace::{NO_EVENT, NO_NODE};
+pub use netsplit_sim::trace::NO_NODE;
 
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;

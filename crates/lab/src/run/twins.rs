@@ -61,7 +61,7 @@ pub(super) fn with_other_twins(experiment: &Experiment) -> Option<Experiment> {
         .core()
         .twin_pairs()
         .iter()
-        .map(|TwinPair { original, .. }| &experiment.node_names[original.index()]);
+        .map(|pair| &experiment.node_names[pair.original.index()]);
     if reserved.eq(byzantine_servers(&experiment.scenario).iter()) {
         return None;
     }

@@ -94,7 +94,7 @@ fn logical_clocks_agree_with_happens_before() {
         let clocks: Vec<(u64, LogicalTime)> =
             samples.iter().map(|dot| (dot.event, clock_of(dot.event))).collect();
         let count_for = |clock: &LogicalTime, node: u32| {
-            clock.vector.iter().find(|VectorEntry { node: other, .. }| *other == node).map_or(0, |VectorEntry { events: count, .. }| *count)
+            clock.vector.iter().find(|entry| entry.node == node).map_or(0, |entry| entry.events)
         };
         for ((a, clock_a), dot) in clocks.iter().zip(&samples) {
             for (b, clock_b) in &clocks {

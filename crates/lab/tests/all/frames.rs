@@ -152,7 +152,7 @@ fn stream_messages_are_held_at_a_partition() {
         experiment.seek(3 * SECOND);
         let so_far = space_time(&experiment, SECOND, 3 * SECOND, usize::MAX);
         let still_held =
-            so_far.arrows.iter().filter(|arrow| arrow.held.is_some_and(|HeldPeriod { end: until, .. }| until.is_none()));
+            so_far.arrows.iter().filter(|arrow| arrow.held.is_some_and(|period| period.end.is_none()));
         assert!(
             still_held.clone().count() > 0 && still_held.clone().all(|arrow| arrow.event == 0),
             "{algorithm}"

@@ -146,7 +146,7 @@ fn breakpoints_fire_inside_parts() {
     assert!(message_choices(&whole).iter().any(|Labeled { label, .. }| label == "db: Replicate"));
     assert!(promise_choices(&whole).iter().any(|Labeled { value: id, .. }| id == "db.durable"));
     let Labeled { value: metric, .. } =
-        metric_choices(&whole).into_iter().find(|Labeled { value: id, .. }| id.starts_with("kafka.")).expect("a metric");
+        metric_choices(&whole).into_iter().find(|labeled| labeled.value.starts_with("kafka.")).expect("a metric");
     assert!(
         set_goal(
             &mut whole.fork(),

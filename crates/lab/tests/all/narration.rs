@@ -281,7 +281,7 @@ fn the_latest_violation_is_the_one_that_the_status_line_names() {
     let violations = run.checks().violations();
     let explanation = report(&split_brain(), &Question::LatestViolation(None), 10 * SECOND);
     assert!(violations.len() > 1, "{violations:?}");
-    assert_eq!(explanation.steps.last().map(|harm| harm.at_ns), violations.last().map(|EventMark { time, .. }| *time));
+    assert_eq!(explanation.steps.last().map(|harm| harm.at_ns), violations.last().map(|mark| mark.time));
 }
 
 #[test]

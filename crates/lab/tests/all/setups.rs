@@ -198,7 +198,7 @@ fn anti_entropy_charts_its_stale_copies_and_knows_each_replicas_clients() {
     let mut run = with_fault(&workbench("anti_entropy_lww"), partition);
     let scene = scene_at(&mut run, 19 * SECOND);
     let trend = table(&scene).trend.as_ref().expect("a chart");
-    let stale_at = |time: Nanos| trend.samples.iter().find(|TrendSample { time: at, .. }| *at >= time).expect("a sample").value;
+    let stale_at = |time: Nanos| trend.samples.iter().find(|sample| sample.time >= time).expect("a sample").value;
     assert!(stale_at(13 * SECOND) > stale_at(18 * SECOND), "{:?}", trend.samples);
     assert_eq!(trend.faults, [TrendFault { start: 6 * SECOND, end: 14 * SECOND, name: "Partition".to_owned() }]);
     assert_eq!(clients_pinned_to(&run, "n1"), ["c1"]);

@@ -150,7 +150,7 @@ fn the_witness_context_contains_the_witness_and_linearizes_the_rest() {
         assert!(!bar.is_culprit && bar.from <= *time && bar.to.is_none_or(|to| *time <= to) && last <= *time);
         last = *time;
     }
-    let held: Vec<&str> = context.value_changes.iter().map(|ValueChange { value, .. }| value.as_str()).collect();
+    let held: Vec<&str> = context.value_changes.iter().map(|change| change.value.as_str()).collect();
     assert_eq!(held, ["7", "9"]);
     assert!(
         context.spans.len() >= 2 && context.spans.windows(2).all(|pair| pair[0].to < pair[1].from),

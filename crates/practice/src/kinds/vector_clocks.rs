@@ -51,7 +51,8 @@ fn vector_before(history: &History, event: usize) -> Vector {
 
 impl Timestamps {
     fn mistake(&self, event: usize, given: Vector) -> Option<&'static str> {
-        let (before, it) = (vector_before(&self.history, event), &self.history.events[event]);
+        let before = vector_before(&self.history, event);
+        let it = &self.history.events[event];
         let with_own = |mut vector: Vector, own: i64| {
             vector[it.process] = own;
             vector
@@ -130,8 +131,10 @@ impl Case for Timestamps {
     }
 
     fn explain(&self, answer: &Answer, step: usize) -> Explanation {
-        let (index, history) = (self.asked[step], &self.history);
-        let (event, before) = (&history.events[index], vector_before(history, index));
+        let index = self.asked[step];
+        let history = &self.history;
+        let event = &history.events[index];
+        let before = vector_before(history, index);
         let sender = event.send.map(|send| &history.events[send]);
         let mut maximum = event.vector;
         maximum[event.process] -= 1;
@@ -164,7 +167,8 @@ impl Case for Timestamps {
     }
 
     fn draw(&self, view: &View<'_>) -> Illustration {
-        let (history, mut diagram) = (&self.history, Diagram::new(&self.history, view));
+        let history = &self.history;
+        let mut diagram = Diagram::new(&self.history, view);
         let explained = if let Phase::Explaining(step) = view.phase { Some(self.asked[step]) } else { None };
         let is_past = |event: usize| explained.is_some_and(|it| it == event || history.precedes(event, it));
         let color = |event: usize| match explained {

@@ -452,7 +452,7 @@ impl Setup {
     /// Returns metadata for a node with its assigned zone and the default CPU and disk. `role` is an index
     /// into [`Algorithm::roles`].
     pub fn meta(&self, name: String, role: u8) -> NodeMeta {
-        let zone = self.zones.iter().find(|NodeZone { node, .. }| *node == name).map_or(0, |NodeZone { zone, .. }| *zone);
+        let zone = self.zones.iter().find(|zone| zone.node == name).map_or(0, |zone| zone.zone);
         NodeMeta { zone, ..NodeMeta::new(name, role) }
     }
 }

@@ -33,13 +33,13 @@ impl Core {
     /// Returns the id under which other nodes know this one. It differs only for a [twin](crate::twins).
     #[inline]
     pub fn identity(&self, node: NodeId) -> NodeId {
-        self.twin_pairs().iter().find(|TwinPair { twin, .. }| *twin == node).map_or(node, |TwinPair { original, .. }| *original)
+        self.twin_pairs().iter().find(|pair| pair.twin == node).map_or(node, |pair| pair.original)
     }
 
     /// Returns a node's [twin](crate::twins), once that has started.
     #[inline]
     pub fn twin_of(&self, node: NodeId) -> Option<NodeId> {
-        let TwinPair { twin, .. } = self.twin_pairs().iter().find(|TwinPair { original, .. }| *original == node)?;
+        let TwinPair { twin, .. } = self.twin_pairs().iter().find(|pair| pair.original == node)?;
         (!self.nodes[twin.index()].absent).then_some(*twin)
     }
 

@@ -82,7 +82,8 @@ impl Axes {
         pieces: &[Vec<(f64, f64)>],
         stroke: Stroke,
     ) -> Vec<Vec<Point>> {
-        let (mut lines, mut dots) = (Vec::new(), Vec::new());
+        let mut lines = Vec::new();
+        let mut dots = Vec::new();
         for piece in pieces {
             for visible in self.outline(piece).split(Option::is_none) {
                 match visible.iter().flatten().copied().collect::<Vec<_>>() {
@@ -120,9 +121,11 @@ impl Axes {
     fn outline(&self, samples: &[(f64, f64)]) -> Vec<Option<Point>> {
         // The tolerance keeps a sample that is exactly at the top.
         let is_above = |share: f64| share > 1.0 + 1e-9;
-        let (mut points, mut previous) = (Vec::new(), None::<(Point, f64)>);
+        let mut points = Vec::new();
+        let mut previous = None::<(Point, f64)>;
         for &sample in samples {
-            let (at, share) = (self.point(sample), self.y.share(sample.1));
+            let at = self.point(sample);
+            let share = self.y.share(sample.1);
             if let Some((before, share_before)) = previous.filter(|it| is_above(it.1) != is_above(share)) {
                 let crossing = before.mix(at, (1.0 - share_before) / (share - share_before));
                 points.push(Some(Point { y: self.area.y, ..crossing }));

@@ -47,7 +47,7 @@ pub(super) fn queue(words: &Words<'_>, queue: &Queue, lines: &mut Vec<String>) {
         lines.push(words.fact("speech-stage", &stage, &words.list(&names)));
         for tray in trays() {
             let amounts =
-                tray.contents.iter().filter(|TrayContents { count: amount, .. }| *amount > 0).map(|&TrayContents { count: amount, hue, fill }| {
+                tray.contents.iter().filter(|contents| contents.count > 0).map(|&TrayContents { count: amount, hue, fill }| {
                     let meaning = words.meaning(&Chip::default().hue(hue).fill(fill));
                     words.phrase(&text!("speech-amount", count = amount), &[&meaning])
                 });

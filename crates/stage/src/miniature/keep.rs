@@ -97,6 +97,6 @@ pub(super) fn shorten_queue(painter: &Painter<'_>, queue: &mut Queue) {
     };
     let per_square = queue.phases.iter().map(demand).max().unwrap_or(0).div_ceil(MAX_SQUARES).max(1);
     for tray in queue.phases.iter_mut().flat_map(|phase| &mut phase.items) {
-        tray.contents.iter_mut().for_each(|TrayContents { count, .. }| *count = count.div_ceil(per_square));
+        tray.contents.iter_mut().for_each(|contents| contents.count = contents.count.div_ceil(per_square));
     }
 }

@@ -5,7 +5,7 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scene::Board;
 use netsplit_lab::stage::drawing::Drawing;
 use netsplit_lab::stage::poster::{legend_with_messages, message_shapes};
-use netsplit_lab::stage::{Areas, InFlight, LegendItem, Options, Picture, Rect, Snapshot, legend, rect};
+use netsplit_lab::stage::{InFlight, LegendItem, Options, Picture, Rect, Snapshot, legend, rect};
 use netsplit_lab::{Experiment, capabilities_of};
 use netsplit_on_demand::{on_demand, part};
 

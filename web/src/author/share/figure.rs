@@ -131,7 +131,7 @@ impl FigureForm<'_> {
                 controls::input_value(&event).parse().ok().and_then(|position: usize| offers.get(position));
             let mut edited = figure.clone();
             let entries = list(&mut edited);
-            entries.splice(index..entries.len().min(index + 1), offer.map(|Labeled { value: entry, .. }| entry.clone()));
+            entries.splice(index..entries.len().min(index + 1), offer.map(|labeled| labeled.value.clone()));
             edited
         });
         // A browser keeps the selection of an element that is reused for another list.

@@ -154,7 +154,7 @@ fn interactive_chart(
 /// Lists the chart's samples in the window up to the playhead, newest first.
 fn value_table(chart: &Chart, window: &TimeWindow) -> El {
     let bucket_end = |bucket: usize| (bucket as u64 + 1) * chart.bucket;
-    let bucket_count = chart.lines.iter().map(|ChartLine { values: samples, .. }| samples.len()).max().unwrap_or(0);
+    let bucket_count = chart.lines.iter().map(|line| line.values.len()).max().unwrap_or(0);
     let visible_buckets = (0..bucket_count).rev().filter(|bucket| {
         let time = bucket_end(*bucket);
         time > window.from && time <= window.to.min(window.now)

@@ -281,7 +281,7 @@ impl EventLog {
             }
             None => self.future_rows.min(last_row),
         };
-        self.selected_line = self.matches.rows(experiment, row, 1).first().map(|LogRow { line, .. }| *line);
+        self.selected_line = self.matches.rows(experiment, row, 1).first().map(|row| row.line);
         self.scroll_into_view(row);
         self.build_rows(experiment);
     }

@@ -98,7 +98,7 @@ fn node_filter(run: &Run, log: &EventLog, dispatch: &Callback<Intent>) -> El {
 
 /// If the selected entry is a failed request, offers to explain it.
 fn failure_button(run: &Run, log: &EventLog, dispatch: &Callback<Intent>) -> Option<El> {
-    let LogRow { entry, .. } = log.rows.iter().find(|LogRow { line, .. }| log.selected_line == Some(*line))?;
+    let LogRow { entry, .. } = log.rows.iter().find(|row| log.selected_line == Some(row.line))?;
     let experiment = run.session.as_ref()?.experiment();
     if run.panels.now != entry.time
         || failures::last_failure_of(experiment, run.node_id(&entry.node)?) != Some(entry.time)

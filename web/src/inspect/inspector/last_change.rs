@@ -49,7 +49,7 @@ fn change_row(change: &FieldChange) -> El {
 
 /// Describes the event, and lists the changes that [`fact_row`] does not already show.
 pub fn section(diff: &NodeDiff, node: &NodeFrame, now: u64) -> El {
-    let has_no_fact_row = |change: &&FieldChange| !node.facts.iter().any(|FactFrame { label, .. }| *label == change.label);
+    let has_no_fact_row = |change: &&FieldChange| !node.facts.iter().any(|fact| fact.label == change.label);
     let age = if diff.time == now {
         raw_message("changed-now").to_owned()
     } else {

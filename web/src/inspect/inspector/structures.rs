@@ -21,7 +21,7 @@ const MAX_INDENT_LEVEL: u8 = 5;
 
 /// Draws `ranges` side by side in key order, each with a width proportional to its size.
 pub fn range_strip(name: &str, ranges: &[RangeFrame], hues_are_shards: bool) -> El {
-    let total_size = ranges.iter().map(|RangeFrame { width: size, .. }| f64::from(*size)).sum::<f64>().max(1.0);
+    let total_size = ranges.iter().map(|range| f64::from(range.width)).sum::<f64>().max(1.0);
     let mut x = 0.0;
     let mut shapes = Vec::new();
     for RangeFrame { label, width: size, hue, is_stable: is_solid } in ranges {

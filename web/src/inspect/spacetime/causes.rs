@@ -181,7 +181,7 @@ fn clock_list(diagram: &Diagram, step: &CausalStep) -> Option<El> {
 /// Returns what a node's own clock showed at `time`, interpolating between the lane's samples. Returns
 /// `None` before the first sample and after the last.
 fn local_time(lane: &Lane, time: u64) -> Option<u64> {
-    let next_index = lane.clock.partition_point(|ClockSample { time: sample_time, .. }| *sample_time <= time);
+    let next_index = lane.clock.partition_point(|sample| sample.time <= time);
     let &ClockSample { time: start_time, reading: start_reading } = lane.clock.get(next_index.checked_sub(1)?)?;
     match lane.clock.get(next_index) {
         Some(&ClockSample { time: end_time, reading: end_reading }) if end_time > start_time => {

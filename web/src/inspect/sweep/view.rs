@@ -234,7 +234,7 @@ fn results_view(
     };
     // A fraction makes no sense for a system's integer metric, such as a Raft term, so hide the mean.
     // The views below skip a mean that is NaN.
-    if data.is_integer && rate.is_none() && system_metrics.iter().any(|Labeled { value: id, .. }| *id == metric) {
+    if data.is_integer && rate.is_none() && system_metrics.iter().any(|labeled| labeled.value == metric) {
         spread.median = spread.median.floor();
         spread.mean = f64::NAN;
     }

@@ -208,7 +208,7 @@ impl<'a> Marks<'a> {
     fn new(experiment: &'a Experiment, consistency: Option<&'a Consistency>, run_index: usize) -> Self {
         let (checks, last_event) = (experiment.checks(), experiment.events());
         let mut anomalies = checks.violations();
-        anomalies.retain(|EventMark { event, .. }| *event <= last_event);
+        anomalies.retain(|mark| mark.event <= last_event);
         let mut invariants: Vec<InvariantMark> = Vec::new();
         for (index, EventMark { event, time }) in checks.invariant_violation_marks().into_iter().enumerate() {
             let Some(id) = checks.violated_invariant(index).filter(|_| event <= last_event) else { break };

@@ -55,7 +55,7 @@ pub(super) fn latency_chart(results: &ComparisonResults) -> El {
 
 /// Returns the latency (ms) within which 99% of the operations were answered, if that many ever were.
 fn p99(curve: &LatencyCurve) -> Option<f64> {
-    curve.iter().find(|LatencyPoint { share: answered, .. }| *answered >= P99).map(|LatencyPoint { latency_ms: ms, .. }| *ms)
+    curve.iter().find(|point| point.share >= P99).map(|point| point.latency_ms)
 }
 
 fn describe(curve: &LatencyCurve) -> String {
@@ -67,7 +67,7 @@ fn describe(curve: &LatencyCurve) -> String {
 }
 
 fn draw_curves(drawing: &mut Drawing, curves: [&LatencyCurve; 2]) -> Axes {
-    let latencies = curves.into_iter().flatten().map(|LatencyPoint { latency_ms: ms, .. }| *ms).filter(|ms| *ms > 0.0);
+    let latencies = curves.into_iter().flatten().map(|point| point.latency_ms).filter(|ms| *ms > 0.0);
     // If every latency is zero, there is no smallest positive one.
     let min_ms = latencies.clone().reduce(f64::min).unwrap_or(1.0);
     let ticks = log_ticks(min_ms, latencies.fold(min_ms, f64::max));

@@ -184,7 +184,7 @@ impl Session {
                 [checks.violations(), checks.invariant_violation_marks()]
                     .iter()
                     .flatten()
-                    .map(|EventMark { time, .. }| *time),
+                    .map(|mark| mark.time),
             );
             netsplit_lab::small::sort_by_key(&mut times, |time| *time);
             times.dedup();

@@ -47,7 +47,7 @@ impl StopReason {
                 ViolationKind::Consistency => experiment.checks().violations(),
                 ViolationKind::Invariant => experiment.checks().invariant_violation_marks(),
             };
-            let start = marks.partition_point(|EventMark { time, .. }| *time <= from);
+            let start = marks.partition_point(|mark| mark.time <= from);
             if start == marks.len() {
                 continue;
             }

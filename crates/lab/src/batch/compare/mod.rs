@@ -169,10 +169,10 @@ impl ChartSpec {
     /// Computes one run's line from its charts. A point is `None` if no source line has a value there.
     fn line(&self, charts: &[Chart]) -> Vec<Option<f64>> {
         let Some(source) = self.source(charts) else { return Vec::new() };
-        let point_count = source.lines.first().map_or(0, |ChartLine { values, .. }| values.len());
+        let point_count = source.lines.first().map_or(0, |line| line.values.len());
         let sum_at = |point: usize| {
             let lines = self.source_lines.iter().filter_map(|line| source.lines.get(*line));
-            let values: Vec<f64> = lines.filter_map(|ChartLine { values, .. }| *values.get(point)?).collect();
+            let values: Vec<f64> = lines.filter_map(|line| line.values.get(point)?).collect();
             (!values.is_empty()).then(|| values.iter().sum())
         };
         (0..point_count).map(sum_at).collect()
@@ -233,7 +233,8 @@ impl Comparison<'_> {
     /// The metrics of both runs up to their cursors: first the common ones, then the system-specific ones
     /// that both runs have, then those of each endpoint.
     pub fn rows(&self) -> Vec<MetricComparison> {
-        let (a, b) = (self.a.report(), self.b.report());
+        let a = self.a.report();
+        let b = self.b.report();
         let by_outcome = [self.a, self.b].map(latency_by_outcome);
         let mut rows = compare_metrics(self.a.instance().algorithm(), &a, &b, by_outcome);
         if !self.a.instance().has_clients() {

@@ -12,7 +12,8 @@ impl Comparison<'_> {
     /// For each run, a sentence about the first fault that found no target there, although it hit the other run. Such a
     /// run deserves no credit for doing better.
     pub fn missed_faults(&self) -> [Option<String>; 2] {
-        let (a, b) = (self.a.faults(), self.b.faults());
+        let a = self.a.faults();
+        let b = self.b.faults();
         let now = self.a.now().min(self.b.now());
         [("A", self.a, &a, &b), ("B", self.b, &b, &a)].map(|(letter, run, own, other)| {
             let missed = own.iter().zip(other).filter(|(own, other)| {
@@ -33,7 +34,8 @@ impl Comparison<'_> {
 
     /// Sentences about the settings of run A that run B lacks because it has another algorithm.
     pub fn dropped_settings(&self) -> Vec<String> {
-        let (a, b) = (self.a.document(), self.b.document());
+        let a = self.a.document();
+        let b = self.b.document();
         let [a_algorithm, b_algorithm] = [self.a, self.b].map(|run| run.instance().algorithm());
         if a_algorithm.id == b_algorithm.id {
             return Vec::new();
@@ -59,8 +61,8 @@ impl Comparison<'_> {
         let settings =
             (!names.is_empty()).then(|| translate("compare-dropped", &[("names", names.join("; "))]));
 
-        let (a_nodes, b_nodes) =
-            (a.system.nodes.unwrap_or(a_algorithm.nodes.default), b.system.nodes.unwrap_or(b_algorithm.nodes.default));
+        let a_nodes = a.system.nodes.unwrap_or(a_algorithm.nodes.default);
+        let b_nodes = b.system.nodes.unwrap_or(b_algorithm.nodes.default);
         let args = [("a", a_nodes.to_string()), ("b", b_nodes.to_string())];
         settings
             .into_iter()

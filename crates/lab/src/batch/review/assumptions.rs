@@ -61,7 +61,8 @@ impl Assumptions {
         marks: &Marks,
     ) {
         for decl in decls.filter(|decl| !STRUCTURAL_PARAMS.contains(&decl.id.as_str())) {
-            let (is_written, mark) = (params.contains_key(&decl.id), marks.get(&decl.id));
+            let is_written = params.contains_key(&decl.id);
+            let mark = marks.get(&decl.id);
             if (is_written || mark.is_some() || KEY_PARAMS.contains(&decl.id.as_str()))
                 && let Some(value) = format_value(decl, params)
             {
@@ -92,7 +93,9 @@ impl Assumptions {
     }
 
     fn add_part(&mut self, subject: &Subject, part: &Part) {
-        let (catalog, owner, marks) = (design_catalog(), &*isolate(part.label()), &part.marks);
+        let catalog = design_catalog();
+        let owner = &*isolate(part.label());
+        let marks = &part.marks;
         if let mark @ Some(Mark::Guessed) = marks.get("system") {
             self.add(message("review-product"), format!("{owner}: {}", part.system), true, mark);
         }
@@ -199,7 +202,8 @@ pub(super) fn list(subject: &Subject) -> Assumptions {
 }
 
 fn notes(subject: &Subject) -> Vec<String> {
-    let (document, today) = (&subject.document, Case::Load(subject.load));
+    let document = &subject.document;
+    let today = Case::Load(subject.load);
     let origin = &subject.origin;
     let args = [
         ("count", origin.requests.to_string()),

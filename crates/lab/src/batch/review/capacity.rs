@@ -232,7 +232,8 @@ impl<'a> Search<'a> {
     }
 
     fn headline(&self, subject: &Subject, busiest: Option<&Saturation>) -> Headline {
-        let (today, highest) = (subject.load.per_second(), self.highest(subject));
+        let today = subject.load.per_second();
+        let highest = self.highest(subject);
         let load = highest.or(self.violated.map(|(load, _)| load)).map_or(today, Load::per_second);
         let (limit, mut part) = self.limit(subject, busiest).unwrap_or_default();
         let mut args = vec![("today", number(today)), ("load", number(load)), ("limit", limit.to_owned())];
@@ -281,7 +282,7 @@ impl<'a> Search<'a> {
         if let Some((load, result)) = self.violated {
             let args = [("load", number(load.per_second())), ("why", result.explanation())];
             notes.push(translate("review-capacity-violation", &args));
-            let peak = subject.peak.filter(|Peak { load: peak, .. }| *peak >= load.per_second());
+            let peak = subject.peak.filter(|peak| peak.load >= load.per_second());
             notes.extend(peak.map(|Peak { load: peak, .. }| translate("review-capacity-peak", &[("load", number(peak))])));
         }
         if let Some((load, names)) = self.met {

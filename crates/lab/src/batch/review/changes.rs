@@ -63,7 +63,8 @@ impl Change {
     }
 
     pub(crate) fn apply(&self, subject: &Subject, scenario: &mut Scenario) {
-        let (name, mut design) = (self.part.as_str(), scenario.design().unwrap_or_default());
+        let name = self.part.as_str();
+        let mut design = scenario.design().unwrap_or_default();
         let mut set = |id: &str, value: Value| {
             design.set(&format!("{name}.{id}"), &value);
         };

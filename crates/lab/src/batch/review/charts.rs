@@ -73,14 +73,16 @@ struct Plot<'a> {
 impl<'a> Plot<'a> {
     /// Draws the axes, and marks today's load and the highest one.
     fn new(report: &'a Report, max_load: f64, max_value: f64) -> Self {
-        let (mut drawing, ticks) = (Drawing::default(), linear_ticks(0.0, max_value, MAX_TICK_STEPS));
+        let mut drawing = Drawing::default();
+        let ticks = linear_ticks(0.0, max_value, MAX_TICK_STEPS);
         let axes = Axes::new(PLOT, Scale::linear(0.0, max_load), Scale::spanning(&ticks));
         axes.draw_grid(&mut drawing, &ticks, &number);
         for load in linear_ticks(0.0, max_load, MAX_TICK_STEPS).into_iter().filter(|load| *load <= max_load) {
             axes.draw_x_label(&mut drawing, load, Align::Center, &number(load));
         }
         axes.draw_x_title(&mut drawing, &message("review-offered-load"));
-        let (labels, max_value) = (Labels::new(PLOT, Color::STAGE), ticks[ticks.len() - 1]);
+        let labels = Labels::new(PLOT, Color::STAGE);
+        let max_value = ticks[ticks.len() - 1];
         let mut plot = Self {
             report,
             axes,
@@ -111,7 +113,8 @@ impl<'a> Plot<'a> {
         }
         // Each label is centered on its line, as far as the other label and the picture's edges allow.
         let room = |label: &str, font: Font| font.width(label) + 10.0;
-        let (mut free_from, mut needed) = (0.0, marks.iter().map(|mark| room(&mark.1, mark.2)).sum::<f64>());
+        let mut free_from = 0.0;
+        let mut needed = marks.iter().map(|mark| room(&mark.1, mark.2)).sum::<f64>();
         for (x, label, font, color) in marks {
             let width = room(&label, font);
             let start = (x - width / 2.0).min(SIZE.0 - needed).max(free_from);
@@ -119,7 +122,8 @@ impl<'a> Plot<'a> {
             self.labels.avoid(&line);
             self.drawing.lines(line, color.stroke(1.0));
             self.drawing.text(point(start + width / 2.0, PLOT.y - 15.0), Align::Center, font, color, &label);
-            (free_from, needed) = (start + width, needed - width);
+            free_from = start + width;
+            needed -= width;
         }
     }
 
@@ -151,14 +155,18 @@ impl<'a> Plot<'a> {
         let samples = |value: fn(&Spread) -> f64| -> Vec<(f64, f64)> {
             points.iter().map(|(_, load, spread)| (*load, value(spread))).collect()
         };
-        let (upper, lower) = (samples(|it| it.max), samples(|it| it.min));
+        let upper = samples(|it| it.max);
+        let lower = samples(|it| it.min);
         self.axes.fill_between(&mut self.drawing, &upper, &lower, Color::ACCENT.at(0.2));
         self.curve(samples(|it| it.median), Color::ACCENT.stroke(2.0));
         for (index, load, spread) in points.iter().filter(|(.., spread)| spread.median <= self.max_value) {
-            let (at, value) = (self.axes.point((*load, spread.median)), format(spread.median));
+            let at = self.axes.point((*load, spread.median));
+            let value = format(spread.median);
             let is_marked = [Some(report.load), report.capacity.highest_load].contains(&Some(*load));
-            let (radius, load) = (if is_marked { 4 } else { 2 }, number(*load));
-            let ([x, y], fill) = ([at.x, at.y].map(coordinate), Color::ACCENT.css_variable());
+            let radius = if is_marked { 4 } else { 2 };
+            let load = number(*load);
+            let [x, y] = [at.x, at.y].map(coordinate);
+            let fill = Color::ACCENT.css_variable();
             self.targets += &format!(
                 r#"<circle data-point="{index}" cx="{x}" cy="{y}" r="{radius}" fill="{fill}" stroke="transparent" stroke-width="12"><title>{load}/s: {value}</title></circle>"#
             );
@@ -174,7 +182,9 @@ impl<'a> Plot<'a> {
             places.push(point(PLOT.x, PLOT.y));
             self.labels.draw(&mut self.drawing, &places, (regular(12.0), Color::BAD), &label, true);
         }
-        let (title, subtitle, (width, height)) = (message(title), message(subtitle), SIZE);
+        let title = message(title);
+        let subtitle = message(subtitle);
+        let (width, height) = SIZE;
         let svg = format!(
             r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {height}" role="img" aria-label="{}">{}{}</svg>"#,
             escape(&title),

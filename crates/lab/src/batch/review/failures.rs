@@ -100,7 +100,8 @@ fn cell_without_run(kind: FailureKind, outcome: Outcome, id: &str, explanation: 
 
 impl Table<'_, '_> {
     fn part_row(&mut self, part: &Part) -> Option<FailureRow> {
-        let (name, nodes) = (&part.name, self.subject.nodes.expand(&part.name));
+        let name = &part.name;
+        let nodes = self.subject.nodes.expand(&part.name);
         let leader = format!("{name}.{LEADER}");
         let has_leader =
             self.baseline.led_parts.contains(name) && self.subject.nodes.leader_of(&leader).is_some();
@@ -123,7 +124,8 @@ impl Table<'_, '_> {
     }
 
     fn system_rows(&mut self) -> Vec<FailureRow> {
-        let (subject, mut rows) = (self.subject, Vec::new());
+        let subject = self.subject;
+        let mut rows = Vec::new();
         let mut add = |kind, name: &str, id: &str, args: &[(&str, String)]| {
             let cells = vec![self.cell(kind, name)];
             rows.push(self.row(name, message(id), translate(&format!("{id}.description"), args), cells));
@@ -195,7 +197,8 @@ impl Table<'_, '_> {
                 violated_guarantees.push(guarantee.clone());
             }
         }
-        let (outcome, violated_seconds) = (worst.outcome(), worst.violated_seconds());
+        let outcome = worst.outcome();
+        let violated_seconds = worst.violated_seconds();
         let shortest = runs.finished.iter().filter_map(|result| Some(result.effect?.1)).min().unwrap_or(0);
         let longest = runs.finished.iter().filter_map(|result| Some(result.effect?.1)).max().unwrap_or(0);
         let seconds =
@@ -214,10 +217,12 @@ impl Table<'_, '_> {
         if count > 0 {
             text = translate("review-with-warnings", &[("result", text), ("count", count.to_string())]);
         }
-        let (explanation, reason_run) =
-            (worst.explain(), worst.reason.as_ref().map(|reason| reason.replay.clone()));
-        let (needs_operator, run) = (worst.remedy().is_some(), Some(worst.result.run.clone()));
-        let (reason, impact) = (worst.summarize(), &worst.result.impact);
+        let explanation = worst.explain();
+        let reason_run = worst.reason.as_ref().map(|reason| reason.replay.clone());
+        let needs_operator = worst.remedy().is_some();
+        let run = Some(worst.result.run.clone());
+        let reason = worst.summarize();
+        let impact = &worst.result.impact;
         let failed_percent = impact.failed_percent.map(Fixed::get);
         let failed_text = failed_percent
             .filter(|failed| *failed > 0.0 || outcome != Outcome::Held)
@@ -286,7 +291,8 @@ impl Table<'_, '_> {
     fn headline(&self, failures: &Failures) -> Headline {
         let cells = failures.parts.iter().chain(&failures.system).flat_map(|row| &row.cells);
         let count = |outcome| cells.clone().filter(|cell| cell.outcome == outcome).count();
-        let (stuck, tested) = (count(Outcome::NotRecovered), self.worst_runs.len());
+        let stuck = count(Outcome::NotRecovered);
+        let tested = self.worst_runs.len();
         let violating = stuck + count(Outcome::Recovered);
         let (tone, id) = match (count(Outcome::Pending), tested) {
             (0, 0) => (Tone::Neutral, "review-failures-too-large"),

@@ -24,7 +24,8 @@ pub(super) struct Impact {
 impl Impact {
     pub(crate) fn endpoints(&self) -> Vec<EndpointImpact> {
         let describe = |(name, failed, p99): &(String, Option<Fixed>, Option<Fixed>)| {
-            let (failed_percent, p99_ms) = (failed.map(Fixed::get), p99.map(Fixed::get));
+            let failed_percent = failed.map(Fixed::get);
+            let p99_ms = p99.map(Fixed::get);
             let args = [("share", failed_percent.map(percent)), ("latency", p99_ms.map(millis))];
             let args = args.map(|(name, value)| (name, value.unwrap_or_else(|| "–".to_owned())));
             let text = translate("review-endpoint-impact", &args);
@@ -55,7 +56,8 @@ impl ImpactMeter {
         for group in covered_groups(objectives) {
             for endpoint in compared_endpoints(run).into_iter().map(Some).chain([None]) {
                 let mut objective = Objective::new(Metric::Errors, 1.0);
-                (objective.part, objective.endpoint) = (group.clone(), endpoint.map(str::to_owned));
+                objective.part = group.clone();
+                objective.endpoint = endpoint.map(str::to_owned);
                 tallies.push(Tally::new(objective));
             }
         }

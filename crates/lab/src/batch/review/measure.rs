@@ -105,7 +105,8 @@ impl Samples {
         let backlogs = self.queues.iter().filter_map(|(part, lengths)| {
             // Batching alone can hold back half a second's worth of messages.
             let usual = lengths[0] + (run.stats(*part).rate / 2.0).max(MIN_BACKLOG) as u32;
-            let (peak, last) = (*lengths.iter().max()?, *lengths.last()?);
+            let peak = *lengths.iter().max()?;
+            let last = *lengths.last()?;
             // Comparing the low points ignores a backlog that rises and falls.
             let recent = lengths.get(since..)?;
             let lows = recent.chunks(recent.len().div_ceil(3).max(1)).map(|third| third.iter().min());
@@ -221,7 +222,8 @@ impl JobRunner {
     }
 
     fn result(&self, run: Run<'_>, repaired_at: usize, assessments: &[Assessment]) -> JobResult {
-        let (experiment, samples) = (&self.experience.run, &self.samples);
+        let experiment = &self.experience.run;
+        let samples = &self.samples;
         let verdicts = measure_all(experiment);
         let graded = |grade| verdicts.iter().filter(move |verdict| verdict.grade == grade);
         let violation = graded(Grade::Broken).next().map(|verdict| {
@@ -313,13 +315,15 @@ fn remedy(experiment: &Experiment) -> Option<PartRemedy> {
 /// With `for_users`, consumers and stream processors are ruled out, because no user waits for them.
 fn causes(run: Run<'_>, at_end: bool, for_users: bool) -> Vec<Cause> {
     let since = if at_end { run.now() - 3 * SECOND } else { run.design().warm_up };
-    let (parts, mut incidents) = (&run.design().parts, run.diagnosis().incidents);
+    let parts = &run.design().parts;
+    let mut incidents = run.diagnosis().incidents;
     let is_asynchronous = |part: usize| parts[part].consumes().or(parts[part].reads_from).is_some();
     incidents.retain(|incident| !(for_users && incident.part().is_some_and(is_asynchronous)));
     incidents.sort_by_key(|it| Reverse((it.failed_requests, it.to - it.from, it.from)));
     let mut causes: Vec<Cause> = Vec::new();
     for incident in incidents.iter().filter(|incident| incident.to > since) {
-        let (sentence, no_name) = (&incident.sentence, |_| String::new());
+        let sentence = &incident.sentence;
+        let no_name = |_| String::new();
         let cause = Cause {
             part: incident.part().map(|part| parts[part].name.clone()),
             kind: if sentence.id == "design-retry-storm" { "retries" } else { incident.cause() }.to_owned(),

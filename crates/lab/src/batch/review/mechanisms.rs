@@ -226,7 +226,8 @@ impl FailureRun<'_> {
         let violation = self.result.violation.as_ref().filter(|_| self.result.lag_violation.is_none());
         let diagnosis = self.cause().map(|cause| &cause.text).or(violation);
         let diagnosis = diagnosis.cloned().unwrap_or_else(|| message("review-why-unknown"));
-        let (down, crashed) = (self.blamed_for("down"), self.crashed_part());
+        let down = self.blamed_for("down");
+        let crashed = self.crashed_part();
         let has_failed_over = |part: &&Part| self.result.failed_over.contains(&part.name);
         let describe_failover =
             |part: &Part| translate("review-why-failover", &[("part", part.label().to_owned())]);

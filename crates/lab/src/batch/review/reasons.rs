@@ -141,7 +141,8 @@ impl<'a> FailureRun<'a> {
     }
 
     fn lost_zone(&self) -> [Option<Reason>; 3] {
-        let (subject, lost) = (self.subject, self.subject.servers_in(&self.target));
+        let subject = self.subject;
+        let lost = self.subject.servers_in(&self.target);
         let has_survivors =
             |part: &Part| subject.nodes.expand(&part.name).iter().any(|it| !lost.contains(it));
         // A part is not essential if another region can do without it.
@@ -207,7 +208,8 @@ impl<'a> FailureRun<'a> {
         let can_go_on = |flow: &Flow| flow.is_optional || flow.has_retries;
         direct_flows(self.subject, part).find(|flow| can_go_on(flow))?;
         let timeouts = || direct_flows(self.subject, part).map(|flow| flow.timeout);
-        let (shortest, longest) = (timeouts().reduce(f64::min)?, timeouts().reduce(f64::max)?);
+        let shortest = timeouts().reduce(f64::min)?;
+        let longest = timeouts().reduce(f64::max)?;
         let seconds = if shortest < longest {
             format!("{}–{}", number(shortest), number(longest))
         } else {
@@ -240,8 +242,8 @@ impl<'a> FailureRun<'a> {
         let value = |id| number_setting(balancer, id);
         // A killed process refuses a check at once.
         let is_silent = matches!(self.kind, FailureKind::PowerCut | FailureKind::ZoneLost);
-        let (interval, timeout) =
-            (value("check_interval"), if is_silent { value("check_timeout") } else { 0.0 });
+        let interval = value("check_interval");
+        let timeout = if is_silent { value("check_timeout") } else { 0.0 };
         // A load balancer's interval starts when a check has ended, but a global balancer's checks overlap.
         let (id, seconds) = match has_survivors {
             _ if interval <= 0.0 => ("review-why-no-health-checks", 0.0),

@@ -37,7 +37,8 @@ impl<'a> Runs<'a> {
     pub(crate) fn spread(&self, figure: &dyn Fn(&JobResult) -> Option<f64>) -> Option<Spread> {
         let mut values: Vec<f64> = self.finished.iter().filter_map(|result| figure(result)).collect();
         netsplit_sim::small::sort(&mut values);
-        let (min, max) = (*values.first()?, *values.last()?);
+        let min = *values.first()?;
+        let max = *values.last()?;
         Some(Spread { min, median: values[(values.len() - 1) / 2].midpoint(values[values.len() / 2]), max })
     }
 }

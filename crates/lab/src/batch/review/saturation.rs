@@ -37,7 +37,8 @@ pub(super) fn rank(subject: &Subject, today: &[&JobResult]) -> Vec<Saturation> {
         if usages[..index].iter().any(|busier| busier.row() == usage.row()) {
             continue;
         }
-        let (label, utilization) = (subject.label(&usage.part), usage.busiest_node.get());
+        let label = subject.label(&usage.part);
+        let utilization = usage.busiest_node.get();
         let extrapolate = || Load::new(subject.load.per_second() / utilization).rounded().per_second();
         rows.push(Saturation {
             part: usage.part.clone(),

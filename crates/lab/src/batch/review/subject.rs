@@ -1,6 +1,5 @@
 //! The design under review, and the scenario of each of its runs. Times are in seconds.
 
-use netsplit_sim::time::Nanos;
 use netsplit_protocols::systems::design::PURGE;
 use netsplit_scenario::design::{
     Category, Design, DesignCatalog, DesignNodes, Metric, Objective, Origin, Part, StepKind,
@@ -102,7 +101,8 @@ impl Subject {
             return Err(problem("review-needs-design"));
         }
         let experiment = Experiment::open_with(scenario, Options::LIGHTWEIGHT)?;
-        let (document, design) = (experiment.scenario(), experiment.document().design().unwrap_or_default());
+        let document = experiment.scenario();
+        let design = experiment.document().design().unwrap_or_default();
         let load = Load::new(users(&design).map(|part| number_setting(part, "rate")).sum());
         if load.0 == 0 {
             return Err(problem("review-needs-traffic"));
@@ -128,7 +128,8 @@ impl Subject {
         let services = design.parts.iter().filter(|part| is_any(part, &[Category::Service]));
         let services = services.map(|part| Service::new(&document, &design, part)).collect();
         let nodes = design.nodes(design_catalog());
-        let (flows, takeovers) = (traffic::flows(&design), traffic::takeovers(&design));
+        let flows = traffic::flows(&design);
+        let takeovers = traffic::takeovers(&design);
         let wiring = experiment.design().expect("the scenario is a design").design();
         let mut connections: Vec<_> = wiring.connections().collect();
         connections.sort_unstable();
@@ -306,7 +307,8 @@ impl Subject {
     /// Builds a run's scenario, which has none of the document's faults, actions, story or monitoring.
     pub(crate) fn scenario(&self, key: &Key, seconds: u64) -> Scenario {
         let Scenario { semantics, title, topology, network, workload, .. } = self.document.clone();
-        let (seed, duration) = (Seed::from_value(key.seed), Duration::from_secs(seconds));
+        let seed = Seed::from_value(key.seed);
+        let duration = Duration::from_secs(seconds);
         let mut scenario =
             Scenario { semantics, title, topology, network, workload, seed, duration, ..Scenario::default() };
         scenario.workload.warm_up = Duration::from_secs(self.warm_up(&key.case));
@@ -370,7 +372,8 @@ impl Subject {
     }
 
     fn inject(&self, scenario: &mut Scenario, kind: FailureKind, name: &str) {
-        let (at, node) = (scenario.workload.warm_up, Target::Node(name.to_owned()));
+        let at = scenario.workload.warm_up;
+        let node = Target::Node(name.to_owned());
         let (fault_type, target, param, value) = match kind {
             FailureKind::Killed | FailureKind::AllDown => (FaultType::Crash, node, "host", false.into()),
             FailureKind::PowerCut => (FaultType::Crash, node, "host", true.into()),

@@ -112,7 +112,8 @@ impl Walk<'_> {
             return;
         }
         self.flows.push(flow.clone());
-        (flow.from, flow.depth) = (part.name.clone(), flow.depth + 1);
+        flow.from = part.name.clone();
+        flow.depth += 1;
         flow.write_share = endpoint.and_then(is_write_endpoint).map_or(flow.write_share, f64::from);
         let served =
             part.endpoints.iter().find(|it| Some(it.name.as_str()) == endpoint).or(part.endpoints.first());

@@ -129,7 +129,8 @@ impl Tally {
     /// Returns the counts including the open requests that are already bad, and the first second in which an open
     /// request may still turn out either way.
     pub(crate) fn counts(&self, run: Run<'_>) -> (Vec<Count>, usize) {
-        let (mut seconds, mut decided) = (self.seconds.clone(), self.seconds.len());
+        let mut seconds = self.seconds.clone();
+        let mut decided = self.seconds.len();
         for span in run.open_spans() {
             match self.second_of(run, &span).filter(|second| *second < seconds.len()) {
                 Some(second) if self.is_bad(&span) => seconds[second].bad += 1,
@@ -194,12 +195,14 @@ fn count_violated(seconds: &[bool]) -> u64 {
 
 /// Appends the violated periods within a range, in order.
 fn find_periods(seconds: &[Count], within: Range<usize>, allowed: f64, found: &mut Vec<Range<usize>>) {
-    let (mut best, mut best_evidence) = (None, VIOLATION_EVIDENCE);
+    let mut best = None;
+    let mut best_evidence = VIOLATION_EVIDENCE;
     for start in within.clone().filter(|start| seconds[*start].bad > 0) {
         for end in start + 1..=within.end {
             let evidence = seconds[start..end].iter().sum::<Count>().evidence_above(allowed);
             if evidence > best_evidence {
-                (best, best_evidence) = (Some(start..end), evidence);
+                best = Some(start..end);
+                best_evidence = evidence;
             }
         }
     }
@@ -212,12 +215,14 @@ fn find_periods(seconds: &[Count], within: Range<usize>, allowed: f64, found: &m
 
 fn assess(seconds: &[Count], allowed: f64, repaired_at: usize, returned_at: usize) -> Assessment {
     let sum = |range: Range<usize>| seconds.iter().take(range.end).skip(range.start).sum::<Count>();
-    let (end, mut periods) = (seconds.len(), Vec::new());
+    let end = seconds.len();
+    let mut periods = Vec::new();
     find_periods(seconds, 0..end, allowed, &mut periods);
     let mut violated = vec![false; end];
     for period in &periods {
         // One period can span several outages, so each stretch of good seconds in it is tested on its own.
-        let (mut start, share) = (period.start, sum(period.clone()).bad_share().min(0.99));
+        let mut start = period.start;
+        let share = sum(period.clone()).bad_share().min(0.99);
         let is_good = |count: &Count| count.bad_share() < allowed;
         for stretch in seconds[period.clone()].chunk_by(|one, next| is_good(one) == is_good(next)) {
             let count: Count = stretch.iter().sum();

@@ -64,7 +64,8 @@ impl Interleaver {
     pub(crate) fn new(scenario: &Scenario, from: Nanos) -> Option<Self> {
         let format = ScriptFormat::of(scenario)?;
         let mut fixed = format.statements(scenario);
-        let (mut sessions, mut turns) = (Vec::<Vec<Statement>>::new(), Vec::new());
+        let mut sessions = Vec::<Vec<Statement>>::new();
+        let mut turns = Vec::new();
         let texts: Vec<_> = fixed.iter().map(|(_, it)| SessionStatement { session: it.node.clone(), text: it.text.clone() }).collect();
         let earlier = fixed.partition_point(|(at, _)| from > 0 && *at <= from);
         for (_, statement) in fixed.split_off(earlier.max(format.script.preamble_length(&texts))) {
@@ -79,7 +80,8 @@ impl Interleaver {
     }
 
     pub(super) fn interleavings(&self) -> Interleavings {
-        let (statements, sessions) = (self.turns.len() as u64, self.sessions.len() as u64);
+        let statements = self.turns.len() as u64;
+        let sessions = self.sessions.len() as u64;
         Interleavings { statements, sessions, count: count(&lengths(&self.turns)) }
     }
 
@@ -177,7 +179,8 @@ fn turns_for_seed(own: &[usize], seed: u64) -> Vec<usize> {
 }
 
 fn shuffle(own: &[usize], seed: u64) -> Vec<usize> {
-    let (mut turns, mut dice) = (own.to_vec(), Dice::new(seed));
+    let mut turns = own.to_vec();
+    let mut dice = Dice::new(seed);
     if seed > 0 {
         (1..turns.len()).for_each(|index| turns.swap(index, dice.index(index + 1)));
     }
@@ -213,7 +216,8 @@ fn stride(count: u64) -> u64 {
 /// The position of `turns` among its `count` permutations. The share of them that start with a session equals that
 /// session's share of the turns.
 fn rank(turns: &[usize], mut count: u64) -> u64 {
-    let (mut lengths, mut rank) = (lengths(turns), 0);
+    let mut lengths = lengths(turns);
+    let mut rank = 0;
     for (&session, left) in turns.iter().zip((1..=turns.len() as u64).rev()) {
         rank += scale(count, lengths[..session].iter().sum(), left);
         count = scale(count, lengths[session], left);
@@ -228,7 +232,8 @@ fn unrank(mut lengths: Vec<u64>, mut count: u64, mut rank: u64) -> Vec<usize> {
     for left in (1..=lengths.iter().sum()).rev() {
         let mut session = 0;
         while let Some(rest) = rank.checked_sub(scale(count, lengths[session], left)) {
-            (rank, session) = (rest, session + 1);
+            rank = rest;
+            session += 1;
         }
         count = scale(count, lengths[session], left);
         lengths[session] -= 1;

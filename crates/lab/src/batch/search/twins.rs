@@ -76,7 +76,8 @@ pub(super) fn attack(
     let failover = longest_timer(experiment) + assumed_timeout(experiment).unwrap_or(0);
     // The scenario's own twins may start later.
     let onsets = scenario.faults.iter().filter(|fault| fault.kind == BYZANTINE).map(|fault| fault.at.0);
-    let (clients, mut at) = (clients(experiment), onsets.filter(|at| *at < end).fold(start, u64::max));
+    let clients = clients(experiment);
+    let mut at = onsets.filter(|at| *at < end).fold(start, u64::max);
     for _ in 0..=dice.below(MAX_ROUNDS) {
         let shortest = if dice.chance(50) { failover } else { failover / 16 };
         let length = whole_millis(dice.log_uniform(shortest, 2 * failover)).0.min(end.saturating_sub(at));

@@ -164,7 +164,8 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
             record(&metric.id(), value);
         }
     }
-    let (mut verdicts, mut violated) = (BTreeMap::new(), Vec::new());
+    let mut verdicts = BTreeMap::new();
+    let mut violated = Vec::new();
     let mut record_grade = |id: &String, outcome: Grade, reported: Grade| {
         verdicts.insert(id.clone(), reported);
         if matches!(outcome, Grade::Broken | Grade::NeverPromised) {

@@ -45,7 +45,9 @@ pub fn variant(scenario: &Scenario, name: &str, value: Value) -> Result<Scenario
 
 /// Splits a list of values at each `separator` outside of brackets and double quotes. Omits empty items.
 pub fn split_values(text: &str, separator: char) -> Vec<&str> {
-    let (mut depth, mut is_quoted, mut is_escaped) = (0_u32, false, false);
+    let mut depth = 0_u32;
+    let mut is_quoted = false;
+    let mut is_escaped = false;
     let is_boundary = |character: char| {
         match character {
             _ if is_escaped => is_escaped = false,

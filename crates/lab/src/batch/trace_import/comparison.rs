@@ -150,7 +150,8 @@ impl Simulation {
     }
 
     pub(super) fn complete(self, report: &mut Report) {
-        let (mut has_failures, mut is_run_sparse) = (false, true);
+        let mut has_failures = false;
+        let mut is_run_sparse = true;
         for (row, Samples { mut latencies, failures, .. }) in report.endpoints.iter_mut().zip(self.samples) {
             latencies.sort_unstable();
             let at = |percent: usize| latencies[(latencies.len() * percent).div_ceil(100) - 1] as f64 / 1e6;
@@ -169,7 +170,8 @@ impl Simulation {
         report.verdict = Some(Verdict { is_match: matched == rows.len(), headline, detail });
 
         let mut origin = report.scenario.imported.as_deref().cloned().unwrap_or_default();
-        (origin.endpoints, origin.matched) = (Some(rows.len() as u64), Some(matched as u64));
+        origin.endpoints = Some(rows.len() as u64);
+        origin.matched = Some(matched as u64);
         report.scenario.imported = Some(origin.into());
     }
 }

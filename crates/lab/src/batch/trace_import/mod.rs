@@ -82,7 +82,8 @@ impl Import {
         on_demand!(part::TRACE_IMPORT, {
             let mut import = model.import(answers).map_err(|error| Failure::of_answer(error, model))?;
             import.scenario.title = translate("traces-title", &[]);
-            let (input, mut design) = (model.summary(), import.scenario.design().unwrap_or_default());
+            let input = model.summary();
+            let mut design = import.scenario.design().unwrap_or_default();
             title_added_parts(&mut design);
             import.scenario.set_design(&design);
             let simulation = Simulation::start(&import).map_err(|problems| Failure::of_design(&problems))?;

@@ -100,7 +100,9 @@ impl Judgment {
         sentence: String,
     ) -> &mut GradedFailure {
         let workload = self.checker.workload;
-        let (id, promise, title) = (kind.id(), kind.promise(workload), title(kind));
+        let id = kind.id();
+        let promise = kind.promise(workload);
+        let title = title(kind);
         let failure = Failure {
             id,
             promise,
@@ -154,7 +156,7 @@ impl Judgment {
             let finding = explain(experiment, &checker, found);
             let graded =
                 self.add(experiment, found.first.kind, (finding.event, finding.time), finding.sentence);
-            let counts = found.counts.iter().filter(|CountAtEvent { event, .. }| *event <= experiment.events());
+            let counts = found.counts.iter().filter(|event| event.event <= experiment.events());
             graded.failure.count = counts.map(|CountAtEvent { count, .. }| count).sum();
             graded.failure.maelstrom_note = strictness::of_violation(&checker, &found.first);
             graded.failure.nodes = node_names(experiment, &checker, &found.first);
@@ -165,7 +167,8 @@ impl Judgment {
     }
 
     fn add_linearizability(&mut self, experiment: &Experiment, pace: Pace) -> Option<()> {
-        let (history, online) = (experiment.instance().history(), experiment.instance().checker());
+        let history = experiment.instance().history();
+        let online = experiment.instance().checker();
         // During playback, the frontend runs the online checker in slices.
         let mut registers = Cow::Borrowed(online.registers());
         if pace == Pace::Exact || experiment.finished() {
@@ -178,7 +181,8 @@ impl Judgment {
             experiment.caches.finding(first.record, || register_finding(experiment, &registers, &first));
         let Event::Complete { invoke, .. } = history.records()[first.record].entry else { return None };
         let operation = &self.checker.operations[self.checker.operation_at(invoke)?];
-        let (server, maelstrom_note) = (operation.server, strictness::of_register_operation(operation));
+        let server = operation.server;
+        let maelstrom_note = strictness::of_register_operation(operation);
 
         let graded = self.add(experiment, Kind::NotLinearizable, (first.event, first.time), finding.sentence);
         graded.failure.maelstrom_note = maelstrom_note;

@@ -91,7 +91,8 @@ fn missing_writes(part: &Experiment) -> Vec<(usize, u64)> {
     let Some(result) = result.filter(|result| result.number > 0 && result.grade != Grade::Undecided) else {
         return Vec::new();
     };
-    let (recorder, interval) = (&part.recorder, part.recorder.sample_interval);
+    let recorder = &part.recorder;
+    let interval = part.recorder.sample_interval;
     let rises: Vec<u64> = (1..=part.now() / interval)
         .map(|sample| sample * interval)
         .filter(|time| recorder.lost_writes_at(*time) > recorder.lost_writes_at(time - interval))

@@ -276,7 +276,8 @@ pub(crate) fn label(objective: &Objective, part_title: Option<String>) -> String
 
 /// Parses the id of a guarantee, if it is an objective that this run can measure.
 pub(crate) fn parse(experiment: &Experiment, id: &str) -> Option<Objective> {
-    let (run, objective) = (experiment.design()?, id.parse::<Objective>().ok()?);
+    let run = experiment.design()?;
+    let objective = id.parse::<Objective>().ok()?;
     let mut endpoints = run.design().parts.iter().flat_map(|part| &part.endpoints);
     let exists = objective.endpoint.as_ref().is_none_or(|name| endpoints.any(|it| it.name.trim() == name));
     let has_part = objective.part.is_none() || covered_parts(run, &objective).next().is_some();

@@ -34,7 +34,7 @@ pub fn part_evidence(experiment: &Experiment, name: &str, result: &CheckResult) 
         Some(EvidenceStep { time: record.time, sentence: grader(&part).describe_operation(&part, *invoke) })
     };
     let mut steps: Vec<_> = result.operations.iter().filter_map(describe).take(MAX_OF_EACH).collect();
-    let start = steps.iter().map(|EvidenceStep { time, .. }| *time).min().unwrap_or(end);
+    let start = steps.iter().map(|step| step.time).min().unwrap_or(end);
 
     let faults = experiment.faults().into_iter();
     let faults = faults.filter(|fault| !fault.no_effect && fault.from <= end && start <= fault.to);
@@ -45,6 +45,6 @@ pub fn part_evidence(experiment: &Experiment, name: &str, result: &CheckResult) 
         let parts = entry.sentence_parts();
         EvidenceStep { time: entry.time, sentence: format!("{}{}", parts.subject, parts.predicate) }
     }));
-    small::sort_by_key(&mut steps, |EvidenceStep { time, .. }| *time);
+    small::sort_by_key(&mut steps, |step| step.time);
     steps
 }

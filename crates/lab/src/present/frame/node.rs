@@ -7,7 +7,7 @@ use netsplit_protocols::parts::names;
 use netsplit_sim::NodeId;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::small::Map;
-use netsplit_sim::view::{WorkQueue, NodeBadge, PeerState, TableRow, ClusterView, Detail, Item, Mark, RingArc, UnsafeWrites};
+use netsplit_sim::view::{WorkQueue, NodeBadge, ClusterView, Detail, Item, Mark, RingArc, UnsafeWrites};
 
 use crate::catalog::ids::StringId;
 use crate::i18n::labels;

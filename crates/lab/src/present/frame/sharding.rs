@@ -47,7 +47,7 @@ fn recent_requests(experiment: &Experiment, shares: &[ServerShare]) -> Vec<u64> 
     let window_start = experiment.recorder.samples_between(0, now.saturating_sub(LOAD_WINDOW_NS)).last();
     let served_before = |node: u32| {
         let served = window_start.map_or(&[][..], |sample| &sample.requests_served);
-        served.iter().find(|RequestCount { node: server, .. }| *server == node).map_or(0, |RequestCount { requests: served, .. }| *served)
+        served.iter().find(|count| count.node == node).map_or(0, |count| count.requests)
     };
     let served_since =
         |share: &ServerShare| share.requests.checked_sub(served_before(share.node)).unwrap_or(share.requests);

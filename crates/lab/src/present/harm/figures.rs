@@ -79,7 +79,7 @@ impl Figures {
         // A lost write stays lost even if a later one overwrites its key, which the final state no longer shows.
         let lost = this.lost_writes().max(lost_writes::reported_writes(run, 0).count() as u64);
         this.violations.iter_mut().filter(|it| it.counts_lost_writes()).for_each(|it| it.amount = lost);
-        this.anomalies = run.checks().violations().iter().filter(|EventMark { time, .. }| *time >= from).count() as u64;
+        this.anomalies = run.checks().violations().iter().filter(|mark| mark.time >= from).count() as u64;
         let narrator = (!run.recorder.samples.is_empty()).then(|| narrator(run.instance())).flatten();
         for &cost in narrator.map_or(&[][..], |narrator| narrator.costs) {
             this.add_cost(experience, cost, from);

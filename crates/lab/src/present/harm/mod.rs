@@ -217,8 +217,8 @@ impl Standard {
     }
 
     fn request_harms(&self, experience: &Experience, figures: &Figures) -> (Vec<Harm>, Recovery) {
-        let (usual, period) =
-            (self.usual.as_ref(), Period { from: self.from, to: experience.now().max(self.from) });
+        let usual = self.usual.as_ref();
+        let period = Period { from: self.from, to: experience.now().max(self.from) };
         let requests = experience.requests_since(self.from);
         let usual_gaps = usual.map(|usual| usual.longest_gaps);
         let outage = Outage::worst(requests, period, self.slow_after, usual_gaps);
@@ -229,7 +229,8 @@ impl Standard {
                 HarmKind::Failures => request.has_failed,
                 _ => !request.has_failed && request.is_troubled(self.slow_after),
             };
-            let (amount, usual_amount) = (figures.count(kind), usual.map_or(0, |usual| usual.count(kind)));
+            let amount = figures.count(kind);
+            let usual_amount = usual.map_or(0, |usual| usual.count(kind));
             if !exceeds(amount, usual_amount) || (usual.is_none() && kind == HarmKind::Slowness) {
                 continue;
             }

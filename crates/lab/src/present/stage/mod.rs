@@ -99,8 +99,8 @@ pub fn stage_snapshot_with_selection(
 /// Returns the names of the clients that use only this server, although the system has others.
 pub fn clients_pinned_to(experiment: &Experiment, server: &str) -> Vec<String> {
     let scene = experiment.simulation.scene(&SceneContext::new(experiment.simulation.core()));
-    let pinned = scene.pinned_clients.iter().filter(|ClientServer { server: node, .. }| experiment.node_name(*node) == server);
-    pinned.map(|ClientServer { client, .. }| experiment.node_name(*client)).collect()
+    let pinned = scene.pinned_clients.iter().filter(|it| experiment.node_name(it.server) == server);
+    pinned.map(|server| experiment.node_name(server.client)).collect()
 }
 
 /// Returns the actions that are still to come in a story, or in a script that drives the system.

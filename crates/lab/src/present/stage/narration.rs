@@ -6,7 +6,6 @@ use netsplit_sim::scene::{Counter, Group, Note, Tone};
 use netsplit_stage::{Actor, Snapshot, Status};
 
 use super::{links, twins};
-use crate::i18n::labels;
 use crate::i18n::text::{raw_message, translate, translate_count};
 use crate::present::frame::Frame;
 use crate::run::experiment::Experiment;

@@ -24,7 +24,7 @@ pub(super) fn complete(experiment: &Experiment, trend: &mut Trend) {
         Some(TrendSample { time: number * interval, value })
     };
     trend.samples = numbers.filter_map(sample).collect();
-    let latest = trend.samples.last().map_or(start, |TrendSample { time, .. }| *time);
+    let latest = trend.samples.last().map_or(start, |sample| sample.time);
     let faults = experiment.faults();
     let visible = faults.iter().filter(|fault| !fault.no_effect && fault.from < latest && fault.to > start);
     trend.faults = visible.map(|fault| TrendFault { start: fault.from, end: fault.to.min(latest), name: fault.name() }).collect();

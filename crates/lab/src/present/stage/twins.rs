@@ -9,7 +9,7 @@ use netsplit_stage::Snapshot;
 
 /// Adds the pairs to the map. A story can spotlight their outlines as `byzantine`.
 pub(super) fn complete(core: &Core, scene: &mut Scene) {
-    let pairs = core.twin_pairs().iter().filter(|TwinPair { original, .. }| core.is_byzantine(*original));
+    let pairs = core.twin_pairs().iter().filter(|pair| core.is_byzantine(pair.original));
     // The map has room for only one long label.
     let label_id = if pairs.clone().count() == 1 { "twins-outline" } else { "fault-byzantine" };
     for TwinPair { original, twin } in pairs {

@@ -3,7 +3,6 @@
 //! A [`BreakpointSpec`] is a flat record of optional fields, and those that are set determine the kind of
 //! condition. A [`Breakpoint`] keeps its condition in `at`, and `on` says whether it is enabled.
 
-use netsplit_protocols::parts::record::FormerMessage;
 use netsplit_scenario::{BreakpointSpec, Duration, limits};
 
 use crate::catalog::declarations::capabilities_of;

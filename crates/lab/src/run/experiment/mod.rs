@@ -170,7 +170,8 @@ impl Experiment {
         recorder.keeps_event_log = options.record_details;
         let time_travel =
             TimeTravel::new(simulation.as_ref(), recorder.checkpoint(instances[MAIN_INSTANCE].history()));
-        let (capabilities, workload) = (capabilities_of(&scenario), &scenario.workload);
+        let capabilities = capabilities_of(&scenario);
+        let workload = &scenario.workload;
         if scenario.view.readable_names {
             let algorithm = instances[MAIN_INSTANCE].algorithm();
             recorder.naming = Naming::readable(algorithm, capabilities, workload.keys, workload.clients);

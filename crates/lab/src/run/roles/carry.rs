@@ -13,7 +13,8 @@ use crate::run::timeline::faults::names_mut;
 /// become `b2`. [`carry_faults`] then aims the faults.
 pub fn with_algorithm(original: &Scenario, id: &str) -> Scenario {
     let mut scenario = original.clone();
-    let (system, old) = (&mut scenario.system, &original.system);
+    let system = &mut scenario.system;
+    let old = &original.system;
     id.clone_into(&mut system.algorithm);
     let Some(algorithm) = registry::index().find(|entry| entry.id == id).map(|entry| entry.record()) else {
         return scenario;
@@ -33,7 +34,8 @@ pub fn with_algorithm(original: &Scenario, id: &str) -> Scenario {
     if scenario.system.pattern != old.pattern {
         let defaults = default_scenario(&scenario.system.pattern, id);
         scenario = Scenario { figure: None, lesson: None, expect: Vec::new(), ..scenario.without_story() };
-        (scenario.system.params, scenario.system.code) = (defaults.system.params, None);
+        scenario.system.params = defaults.system.params;
+        scenario.system.code = None;
         scenario.actions.splice(..0, defaults.actions);
     }
     if !capabilities_of(&scenario).accepts_clients {
@@ -52,7 +54,8 @@ fn accepts(param: &ParamDecl, value: &Value) -> bool {
 
 /// Gives each of the `original`'s servers the name that it has in `scenario`.
 fn rename_servers(scenario: &mut Scenario, original: &Scenario) {
-    let (old, new) = (servers_and_helpers(original).0, servers_and_helpers(scenario).0);
+    let old = servers_and_helpers(original).0;
+    let new = servers_and_helpers(scenario).0;
     let rename = |name: &mut String| {
         if let Some((_, new)) = old.iter().zip(&new).find(|(old, _)| *old == name) {
             name.clone_from(new);

@@ -39,7 +39,8 @@ impl Cast {
 
     /// The cast at the run's cursor.
     pub(crate) fn of(run: &Experiment, leader: Option<String>) -> Self {
-        let (mut cast, core) = (Self::provisional(run.document()), run.simulation.core());
+        let mut cast = Self::provisional(run.document());
+        let core = run.simulation.core();
         let down =
             Vec::from_iter(core.meta.iter().zip(&core.nodes).filter(|(_, node)| !node.up || node.paused()));
         netsplit_sim::small::sort_by_key(&mut cast.candidates, |name| {
@@ -132,7 +133,8 @@ pub fn faults_by_role(scenario: &Scenario) -> Vec<Fault> {
                 && original.target == restart.target
                 && is(fault, &[FaultType::Crash, FaultType::Pause])
             {
-                (fault.lasts, is_kept[index]) = (Some(elapsed), false);
+                fault.lasts = Some(elapsed);
+                is_kept[index] = false;
             }
         }
     }

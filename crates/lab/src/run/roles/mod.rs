@@ -65,7 +65,8 @@ pub(crate) fn join_largest_side(target: &mut Target, servers: &[String], extra: 
     let unnamed = |names: &[String]| {
         Vec::from_iter(names.iter().filter(|name| sides.iter().all(|side| !side.contains(name))).cloned())
     };
-    let (others, extra) = (unnamed(servers), unnamed(extra));
+    let others = unnamed(servers);
+    let extra = unnamed(extra);
     let size = |side: &[String]| side.iter().filter(|name| servers.contains(name)).count();
     let other_count = others.iter().filter(|name| !extra.contains(name)).count();
     let largest = sides.iter_mut().rev().max_by_key(|side| size(side));

@@ -273,7 +273,8 @@ mod tests {
         // Large clusters, with thousands of requests in flight.
         let large_clusters = ["two_choices", "maglev", "least_connections"].map(|algorithm| {
             let mut scenario = default_scenario("load_balancing", algorithm);
-            (scenario.system.nodes, scenario.workload.mode) = (Some(1_000), netsplit_scenario::Mode::Open);
+            scenario.system.nodes = Some(1_000);
+            scenario.workload.mode = netsplit_scenario::Mode::Open;
             scenario.workload.rate = 40_000.0;
             scenario
         });

@@ -90,7 +90,7 @@ fn fault_blocks(experiment: &Experiment, spans: &[FaultSpan]) -> Vec<FaultBlock>
         let (label, target) = (fault_label(&resolved), target_label(&resolved.target));
         let mut no_op_entries = experiment.recorder.no_op_entries.iter();
         let found_no_target = no_op_entries
-            .any(|NoOpEntry { entry, .. }| experiment.timeline.origin(*entry) == Some(origin))
+            .any(|entry| experiment.timeline.origin(entry.entry) == Some(origin))
             && !stopping_span.is_some_and(|span| pauses_later(experiment, span));
         let no_effect = found_no_target
             || (no_op_reason(scenario, &fault.kind).is_some() && !spares_main_instance(experiment, fault));

@@ -163,8 +163,8 @@ pub(crate) fn engine_fault(
 /// leader.
 pub(crate) fn with_leader_resolved(experiment: &Experiment, fault: &Fault, origin: Origin) -> Fault {
     let mut hits = experiment.timeline.leader_hits.iter();
-    let hit = hits.find(|LeaderHit { entry: index, .. }| experiment.timeline.origin(*index as u32) == Some(origin));
-    hit.and_then(|LeaderHit { entry: index, .. }| substitute_leaders(experiment, fault, &experiment.timeline.leaders_hit(*index)))
+    let hit = hits.find(|hit| experiment.timeline.origin(hit.entry as u32) == Some(origin));
+    hit.and_then(|hit| substitute_leaders(experiment, fault, &experiment.timeline.leaders_hit(hit.entry)))
         .unwrap_or_else(|| fault.clone())
 }
 

@@ -63,13 +63,13 @@ impl Timeline {
     /// Forgets the leaders hit by entries that are no longer scheduled, because a changed run may elect
     /// others.
     pub(super) fn forget_unscheduled_hits(&mut self) {
-        self.leader_hits.retain(|LeaderHit { entry, .. }| *entry < self.scheduled);
+        self.leader_hits.retain(|hit| hit.entry < self.scheduled);
     }
 
     /// The leaders that the entry with this index hit, once the run has reached it. Only in a design can there be
     /// more than one.
     fn leaders_hit(&self, entry: usize) -> Vec<NodeId> {
-        self.leader_hits.iter().filter(|LeaderHit { entry: hit, .. }| *hit == entry).map(|LeaderHit { node, .. }| *node).collect()
+        self.leader_hits.iter().filter(|hit| hit.entry == entry).map(|hit| hit.node).collect()
     }
 
     /// The number of faults so far that targeted a leader while there was none.

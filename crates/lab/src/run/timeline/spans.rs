@@ -98,7 +98,7 @@ pub(crate) fn effective_actions(experiment: &Experiment) -> impl Iterator<Item =
         let (Origin::Action(_), EntryKind::Action(action)) = (entry.origin, &entry.kind) else {
             return None;
         };
-        let had_effect = experiment.recorder.no_op_entries.iter().all(|NoOpEntry { entry: no_op, .. }| *no_op != index);
+        let had_effect = experiment.recorder.no_op_entries.iter().all(|entry| entry.entry != index);
         had_effect.then_some((entry.at, action))
     })
 }

@@ -117,7 +117,8 @@ fn find_suspect<'a>(experiment: &Experiment, condition: &'a BreakpointSpec) -> O
         return is_unknown.then_some(Suspect { message_id: "warning-message", name, candidates });
     }
     // What remains is a condition of the form "this fact becomes that value".
-    let (fact, value) = (condition.fact.as_ref()?, condition.becomes.as_ref()?);
+    let fact = condition.fact.as_ref()?;
+    let value = condition.becomes.as_ref()?;
     let vocabulary = Vocabulary::new(experiment, condition.node.as_deref().unwrap_or_default());
     if fact == "state" {
         suspect_unless_listed("warning-value", value, vocabulary.states)

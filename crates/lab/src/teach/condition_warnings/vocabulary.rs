@@ -3,7 +3,6 @@
 use netsplit_protocols::parts::names::Naming;
 use netsplit_protocols::registry;
 
-use crate::present::frame::FactFrame;
 use crate::i18n::text;
 use crate::run::design::algorithm_at;
 use crate::run::experiment::Experiment;

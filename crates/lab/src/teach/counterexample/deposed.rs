@@ -29,7 +29,8 @@ fn describe(experiment: &Experiment, server: &str) -> Option<String> {
         let node = experiment.node_names.iter().position(|other| other == name)?;
         Some(experiment.simulation.observe(NodeId(node as u32), Detail::Dot))
     };
-    let (old, new) = (view(server)?, view(&leader)?);
+    let old = view(server)?;
+    let new = view(&leader)?;
     let role = lookup(&format!("counterexample-{}", old.role))?;
     let is_deposed = old.role == new.role && old.hue < new.hue;
     is_deposed.then(|| phrase("deposed", &[("node", server.to_owned()), ("leader", leader), ("role", role)]))

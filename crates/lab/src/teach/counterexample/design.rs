@@ -18,7 +18,8 @@ const MAX_INCIDENTS: usize = 2;
 
 /// Returns `None` if the result is not that of an objective.
 pub(super) fn violated_objective(experiment: &Experiment, result: &CheckResult) -> Option<Violation> {
-    let (run, objective) = (experiment.design()?, parse(experiment, &result.id)?);
+    let run = experiment.design()?;
+    let objective = parse(experiment, &result.id)?;
     let name = measure(experiment, &objective).label();
     let text = |id| translate(id, &[("name", name.clone())]);
     let mut operations = incidents(experiment, run, objective.metric);

@@ -130,7 +130,7 @@ fn effective_disturbances(experiment: &Experiment) -> Vec<(u64, Origin, Disturba
                 if matches!(disturbances.last(), Some((.., Disturbance::Action(last))) if *last == position) {
                     continue;
                 }
-                if !experiment.recorder.no_op_entries.iter().any(|NoOpEntry { entry: no_op, .. }| *no_op == index) {
+                if !experiment.recorder.no_op_entries.iter().any(|entry| entry.entry == index) {
                     disturbances.push((entry.at, entry.origin, Disturbance::Action(position)));
                 }
                 continue;
@@ -279,7 +279,8 @@ fn describe_fault(experiment: &Experiment, fault: &Fault, violation_time: u64) -
             [("who", who), ("nodes", list(&targets)), ("link", describe_link(experiment, fault, &list))];
         capitalize(&phrase(id, &[&args[..], &names].concat()))
     };
-    let (sentence, label) = (render(true), lead_of(&render(false)).to_owned());
+    let sentence = render(true);
+    let label = lead_of(&render(false)).to_owned();
 
     let to =
         if fault.kind.is_instant() { fault.at } else { end.unwrap_or(u64::MAX).min(experiment.duration()) };
@@ -414,7 +415,8 @@ pub(crate) fn describe_nodes(experiment: &Experiment, nodes: &[NodeId], with_rol
 
 /// Says which messages a network fault affects, as in "from n1 to n2". `list` describes nodes.
 fn describe_link(experiment: &Experiment, fault: &Fault, list: &dyn Fn(&[NodeId]) -> String) -> String {
-    let (from, to) = (select(experiment, &fault.from), select(experiment, &fault.to));
+    let from = select(experiment, &fault.from);
+    let to = select(experiment, &fault.to);
     let is_directed = fault.directed || fault.kind == FaultKind::OneWay;
     let id = match (to.len(), is_directed) {
         _ if fault.from.contains(&Selector::All) => "link-all",

@@ -22,7 +22,8 @@ pub(super) fn build(experiment: &Experiment, drafts: &[Draft], promise: &str) ->
     let lane = |title_id: &str, styles: &[(Topic, BarStyle)]| {
         let to_bar = |(index, draft): (usize, &Draft)| {
             let (_, style) = *styles.iter().find(|(topic, _)| *topic == draft.topic)?;
-            let (from, to) = (draft.period.from, draft.period.to);
+            let from = draft.period.from;
+            let to = draft.period.to;
             Some(Bar { from, to, label: draft.label.clone(), style, color: 0, step: Some(index) })
         };
         Lane { title: phrase(title_id, &[]), bars: drafts.iter().enumerate().filter_map(to_bar).collect() }
@@ -48,11 +49,12 @@ pub(super) fn build(experiment: &Experiment, drafts: &[Draft], promise: &str) ->
 
 fn leader_lane(experiment: &Experiment, drafts: &[Draft], promise: &str) -> Option<Lane> {
     let mut lanes =
-        experiment.instance().lanes().into_iter().filter(|Labeled { value: id, .. }| LEADER_LANES.contains(&id.as_str()));
+        experiment.instance().lanes().into_iter().filter(|labeled| LEADER_LANES.contains(&labeled.value.as_str()));
     let Labeled { value: id, label: title } = if LOCK_PROMISES.contains(&promise) { lanes.next_back() } else { lanes.next() }?;
     // Bands are sampled, so each begins up to one interval late.
     let interval = experiment.recorder.sample_interval;
-    let (first, last) = (drafts.first()?.period.from, drafts.last()?.at);
+    let first = drafts.first()?.period.from;
+    let last = drafts.last()?.at;
     let mut bands = experiment.time_series().bands();
     bands.retain(|band| band.lane == id && band.to >= first && band.from <= last + interval);
 

@@ -54,14 +54,15 @@ impl Fix {
                 return None;
             }
             let setting = ("setting", labels::param(algorithm, param));
-            let value = ("value", labels::param_option(algorithm, param, *option));
+            let value = ("value", labels::param_option(algorithm, param, option));
             let label = translate("explain-setting-option", &[setting, value]);
             Some(Self { params, label, run })
         })
     }
 
     fn into_fixed_run(mut self) -> story::FixedRun {
-        let (args, end) = ([("settings", self.label)], self.run.duration());
+        let args = [("settings", self.label)];
+        let end = self.run.duration();
         story::FixedRun {
             params: self.params,
             advice: translate("explain-fix", &args),

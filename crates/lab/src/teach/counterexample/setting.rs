@@ -25,7 +25,7 @@ pub(super) fn describe_required_setting(experiment: &Experiment, id: &str) -> Op
             }
             Kind::Choice(options) => {
                 let option = options.iter().find(|option| is_enough(param, Value::Choice(option)))?;
-                Some(phrase("fix", &[setting, ("value", labels::param_option(algorithm, param, *option))]))
+                Some(phrase("fix", &[setting, ("value", labels::param_option(algorithm, param, option))]))
             }
             _ => None,
         }

@@ -7,7 +7,6 @@ use netsplit_checker::{Call, Event};
 use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::{Aspect, Condition};
-use netsplit_sim::view::Arg;
 
 use crate::run::marks::{Period, EventMark};
 use crate::catalog::ids::StringId;
@@ -212,8 +211,8 @@ fn unmet_assumptions(experiment: &Experiment, result: &CheckResult, time: Nanos)
 }
 
 fn describe_assumptions(experiment: &Experiment, result: &CheckResult, time: u64) -> String {
-    let (unmet, is_liveness) =
-        (unmet_assumptions(experiment, result, time), result.aspect() == Some(Aspect::Liveness));
+    let unmet = unmet_assumptions(experiment, result, time);
+    let is_liveness = result.aspect() == Some(Aspect::Liveness);
     if unmet.is_empty() {
         // A stall can also be excused by the settings, by overload, or by a wait for an operator.
         return translate("verdict-assumption-broken", &[]);
@@ -339,7 +338,8 @@ fn loss(experiment: &Experiment, result: &CheckResult, operation: &Operation) ->
     let mut args = operation.args();
     let report = operation.call.key().zip(operation.value()).and_then(|(key, value)| report_of_loss(experiment, key, value));
     // The monitor reports a loss only once no replica has the value. Otherwise, the samples or the final state show it.
-    let (recorder, interval) = (&experiment.recorder, experiment.recorder.sample_interval);
+    let recorder = &experiment.recorder;
+    let interval = experiment.recorder.sample_interval;
     let mut sample_times =
         (operation.end() / interval + 1..=experiment.now() / interval).map(|index| index * interval);
     let sampled = sample_times.find(|time| result.id == DURABLE && recorder.lost_writes_at(*time) > 0);
@@ -381,7 +381,8 @@ fn contradiction(experiment: &Experiment, result: &CheckResult, witness: &[Opera
     let finding = online_finding(experiment, result, culprit);
     let mut args = culprit.args();
     let mut step = to_draft(culprit_index);
-    (step.at, step.period.to) = (at, at);
+    step.at = at;
+    step.period.to = at;
     let own_reason = result.id.replace('_', "-");
     let (kind, reason) = match (finding.as_ref().map(Finding::kind), newer_operation(witness, culprit)) {
         (Some(FindingKind::StaleRead), Some(newer)) => {
@@ -425,7 +426,7 @@ fn online_finding(experiment: &Experiment, result: &CheckResult, culprit: &Opera
     }
     let event = culprit.response?.event;
     let checks = experiment.checks();
-    checks.finding(checks.violations().iter().position(|EventMark { event: violation, .. }| *violation == event)?)
+    checks.finding(checks.violations().iter().position(|mark| mark.event == event)?)
 }
 
 /// Whether the value that `read` returned could be newer than `write`. That write alone then does not make the read stale.

@@ -198,7 +198,8 @@ impl Goal {
                 return failed(RunFailure::new("not_measured", &[]));
             };
             if outcome.value.is_none_or(|worst| mark.is_worse(value, worst)) {
-                (outcome.value, outcome.run) = (Some(value), Some(run));
+                outcome.value = Some(value);
+                outcome.run = Some(run);
             }
         }
         if let Some((mark, value)) = self.mark.zip(outcome.value)
@@ -213,7 +214,9 @@ impl Goal {
         if outcome.status == GoalStatus::Passed
             && let Some((run, reason)) = self.runs.iter().find_map(untested)
         {
-            (outcome.status, outcome.run, outcome.failure) = (GoalStatus::Undecided, Some(run), Some(reason));
+            outcome.status = GoalStatus::Undecided;
+            outcome.run = Some(run);
+            outcome.failure = Some(reason);
         }
         outcome
     }

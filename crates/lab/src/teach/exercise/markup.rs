@@ -117,7 +117,8 @@ fn emphasis(text: &str, allows_links: bool) -> Option<Span<'_>> {
 
 fn link(text: &str) -> Option<Span<'_>> {
     let (end, _) = outside_code(text).skip(1).find(|(_, c)| matches!(c, '[' | ']'))?;
-    let (label, target) = (&text[1..end], text[end..].strip_prefix("](")?);
+    let label = &text[1..end];
+    let target = text[end..].strip_prefix("](")?;
     let url = leading_url(target)?;
     let after = target[url.len()..].strip_prefix(')').filter(|_| !label.trim().is_empty())?;
     Some(Span {

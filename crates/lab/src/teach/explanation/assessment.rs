@@ -45,7 +45,8 @@ impl Assessment {
     /// Measures `run` from the time `from` up to its cursor, against a replay without `causes`. The period ends just
     /// before the first of `early_ends` at which the system is in no trouble.
     pub(super) fn new(run: &Experiment, causes: &[Origin], from: Nanos, early_ends: &[u64]) -> Option<Self> {
-        let (document, all) = (run.document(), Vec::from_iter(disturbances(run).into_iter().map(|it| it.1)));
+        let document = run.document();
+        let all = Vec::from_iter(disturbances(run).into_iter().map(|it| it.1));
         let is_recorded = document.system.recording.is_some();
         let has_begun = |origin: Origin| match origin {
             _ if is_recorded => true,
@@ -160,8 +161,10 @@ impl Assessment {
 
     /// Measures the whole run after its startup, and compares it with nothing.
     pub(super) fn leave_out_baseline(&mut self) {
-        (self.baseline, self.faultless) = (None, None);
-        (self.standard.from, self.standard.usual) = (end_of_startup(&self.actual), None);
+        self.baseline = None;
+        self.faultless = None;
+        self.standard.from = end_of_startup(&self.actual);
+        self.standard.usual = None;
         self.account = self.standard.account(&self.actual);
     }
 }

@@ -107,7 +107,8 @@ impl Case {
     pub(super) fn open(scenario: &Scenario, question: &Question, until: u64) -> Result<Self, SearchError> {
         let run = load_run(scenario, until)?;
         let _names = run.use_names();
-        let ((subject, assessment), until) = (subject::find(&run, question)?, run.now());
+        let (subject, assessment) = subject::find(&run, question)?;
+        let until = run.now();
         let is_example = *question == Question::Worst;
         let horizon = match &subject {
             Subject::Violation { id, .. } if Objective::is_id(id) => until,
@@ -156,8 +157,8 @@ impl Case {
 
     /// The fields of the explanation that need no further replay.
     pub(super) fn outline(&self, question: &Question) -> Explanation {
-        let (assessment, is_violation) =
-            (&self.assessment, self.harm.as_ref().is_none_or(|it| it.promise.is_some()));
+        let assessment = &self.assessment;
+        let is_violation = self.harm.as_ref().is_none_or(|it| it.promise.is_some());
         let (headline, promise, request) = match &self.subject {
             Subject::Violation { id, violation, .. } if is_violation => {
                 (violation.outcome.clone(), Some(id.clone()), None)

@@ -134,7 +134,8 @@ impl CauseSearch {
             return lucky;
         }
         // A fault that is still active on a node of the explanation plays a part in it, whatever other seeds do.
-        let (nodes, mut active) = (chain::nodes_involved(case), case.run.faults());
+        let nodes = chain::nodes_involved(case);
+        let mut active = case.run.faults();
         active.retain(|fault| {
             fault.to >= case.start()
                 && fault.nodes.iter().any(|node| nodes.contains(node))

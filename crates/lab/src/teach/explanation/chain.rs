@@ -205,7 +205,8 @@ fn evidence(run: &Experiment, id: &str, violation: &Violation) -> Vec<Draft> {
     {
         return spans.into_iter().map(span_step).collect();
     }
-    let (history, period) = (run.instance().history(), violation.step.period);
+    let history = run.instance().history();
+    let period = violation.step.period;
     let invocations = || violation.operations.iter().filter_map(|draft| history.records().get(draft.invoke?));
     let failure = match invocations().next() {
         // The first requests of a stall fail while the system is still reacting, so a later one is more typical.

@@ -146,7 +146,8 @@ fn rows(assessment: &Assessment, figures: &Figures) -> Vec<Row> {
 }
 
 fn series_row(assessment: &Assessment, cost: SeriesCost, value: f64) -> Option<Row> {
-    let (id, algorithm) = (series_id(cost), assessment.actual.run.instance().algorithm());
+    let id = series_id(cost);
+    let algorithm = assessment.actual.run.instance().algorithm();
     let series = algorithm.series.iter().find(|series| series.id == id)?;
     let form =
         if matches!(cost, SeriesCost::Increase(_) | SeriesCost::Output(_)) { "increase" } else { "worst" };

@@ -47,7 +47,8 @@ fn request_steps(
     until: Nanos,
     shows_effects: bool,
 ) -> Option<Vec<SpanStep>> {
-    let (trace, parts) = (run.trace(number)?, &run.design().parts);
+    let trace = run.trace(number)?;
+    let parts = &run.design().parts;
     let mut steps: Vec<SpanStep> = Vec::new();
     // The spans are in tree order. This is the depth of the outermost background call around the current one.
     let mut background_depth = None;
@@ -103,7 +104,8 @@ fn request_steps(
             }
             _ => continue,
         };
-        let (part, target) = (&parts[usize::from(span.part)], &parts[usize::from(span.target)]);
+        let part = &parts[usize::from(span.part)];
+        let target = &parts[usize::from(span.target)];
         let caller = trace.spans.iter().find(|(_, other)| other.id == span.parent);
         let args = [
             ("part", part.title.clone()),

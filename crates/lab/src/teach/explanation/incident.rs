@@ -45,7 +45,8 @@ pub(super) fn event_limit(run: &Experiment) -> u64 {
 pub(super) fn scenario_with(run: &Experiment, keeps: &dyn Fn(Origin) -> bool) -> Scenario {
     let document = run.document().clone();
     let mut scenario = Scenario { branches: Vec::new(), compare: None, ..document.without_story() };
-    let (mut faults, mut actions) = ((0..).map(Origin::Fault), (0..).map(Origin::Action));
+    let mut faults = (0..).map(Origin::Fault);
+    let mut actions = (0..).map(Origin::Action);
     scenario.faults.retain(|_| faults.next().is_some_and(keeps));
     scenario.actions.retain(|_| actions.next().is_some_and(keeps));
     forget_missing_twins(&mut scenario);
@@ -250,7 +251,8 @@ impl Incident {
         let run = &self.observed.run;
         let statement = render_reason(run, reason);
         let subjects: Vec<String> = reason.subjects().into_iter().map(|node| run.node_name(node)).collect();
-        let (topic, sentence) = (Topic::Reason(reason.kind()), to_sentence(&statement.text));
+        let topic = Topic::Reason(reason.kind());
+        let sentence = to_sentence(&statement.text);
         let becomes_leader = reason.kind() == ReasonKind::Decision(Decision::Elect) && subjects.len() == 1;
         let label = if becomes_leader {
             phrase("label-takeover", &[("node", subjects.concat())])

@@ -65,7 +65,9 @@ impl Journey {
         let mut replay = Replay::before_event(run, first);
         replay.run_to_event(run, first - 1, until);
         let mut tracker = Tracker { client, first, ..Tracker::default() };
-        let (mut records, mut observations, mut end) = (Vec::new(), Vec::new(), None);
+        let mut records = Vec::new();
+        let mut observations = Vec::new();
+        let mut end = None;
         let mut is_done = false;
         while !is_done && replay.simulation.events() < last {
             // One event at a time, so that the state of the network is that at each loss.

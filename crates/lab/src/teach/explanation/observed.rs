@@ -84,7 +84,8 @@ impl Observed {
         let mut run = Experiment::open_with(scenario, Options::FORWARD_ONLY).ok()?;
         advance_within(&mut run, window.from.saturating_sub(1), window.event_limit)?;
         let mut this = Self { run, window: window.clone(), episodes: Vec::new() };
-        let (mut time, mut previous) = (window.from, None);
+        let mut time = window.from;
+        let mut previous = None;
         loop {
             let logged = this.run.recorder.log_records_written();
             advance_within(&mut this.run, time, window.event_limit)?;
@@ -93,13 +94,15 @@ impl Observed {
             if time >= window.until {
                 return Some(this);
             }
-            (previous, time) = (Some(time), window.next_sample(time));
+            previous = Some(time);
+            time = window.next_sample(time);
         }
     }
 
     /// Adds the decisions that follow the first `logged` records of the event log.
     fn add_decisions(&mut self, logged: u64) {
-        let (log, new) = (&self.run.recorder.log, self.run.recorder.log_records_written() - logged);
+        let log = &self.run.recorder.log;
+        let new = self.run.recorder.log_records_written() - logged;
         for record in log.range(log.len().saturating_sub(new as usize), log.len()) {
             let Some(decision) = decision_in(&self.run, record) else { continue };
             if self.episodes.iter().filter(|it| it.first.id() == decision.id()).count() < MAX_REPETITIONS {
@@ -117,7 +120,8 @@ impl Observed {
                     if self.window.mark == Some(time) {
                         episode.marked = Some(wait.clone());
                     }
-                    (episode.to, episode.last) = (time, wait);
+                    episode.to = time;
+                    episode.last = wait;
                 }
                 None if count < MAX_EPISODES || time == self.window.until => {
                     self.episodes.push(Episode::new(time, wait))

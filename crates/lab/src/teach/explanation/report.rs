@@ -54,8 +54,11 @@ pub(super) fn report(
     assessment: &Assessment,
     faults: &[FaultBlock],
 ) -> Report {
-    let (window, chain, overall) = (&incident.observed.window, incident.chain(), assessment.overall());
-    let (has_failed, asked_until) = (has_given_up(&overall), run.now());
+    let window = &incident.observed.window;
+    let chain = incident.chain();
+    let overall = assessment.overall();
+    let has_failed = has_given_up(&overall);
+    let asked_until = run.now();
     let mut steps = fault_steps(run, faults, Period { from: window.from, to: window.until });
     let turns: Vec<u64> = steps.iter().map(|step| step.at).filter(|at| *at > window.from).collect();
     // Unless the service is back, a wait that an earlier fault has caused can also be the reason that it is not.
@@ -137,14 +140,16 @@ pub(super) fn end_of_outage(account: &Account) -> Option<Nanos> {
 /// The step of a decision or a wait. A countdown that has ended is told in the past tense.
 fn reaction_step(incident: &Incident, episode: &Episode) -> Draft {
     let Observed { run, window, .. } = &incident.observed;
-    let (step, past) = (incident.draft(episode.from, &episode.first), render_reason(run, &episode.last).past);
+    let step = incident.draft(episode.from, &episode.first);
+    let past = render_reason(run, &episode.last).past;
     if episode.to < window.until && !past.is_empty() { Draft { sentence: past, ..step } } else { step }
 }
 
 /// The step of a wait that is still open. It has the time at which the wait began, unless its numbers have changed since.
 fn last_step(incident: &Incident, wait: &Episode, overall: &Account) -> Draft {
     let since = incident.start_of(wait);
-    let (first, last) = (incident.draft(wait.from, &wait.first), incident.draft(wait.to, &wait.last));
+    let first = incident.draft(wait.from, &wait.first);
+    let last = incident.draft(wait.to, &wait.last);
     match &overall.figures.work {
         Some(work) if has_given_up(overall) => Draft { at: work.since, topic: Topic::Violation, ..first },
         _ if first.sentence == last.sentence => Draft { at: since, ..first },
@@ -287,7 +292,8 @@ fn no_reaction_step(
     let targets = engine_faults(run).filter(|it| it.at == incident.observed.window.from);
     let targets: Vec<NodeId> = targets.flat_map(|fault| core.selected(&fault.from)).collect();
     let is_diskless = !targets.is_empty() && targets.iter().all(|node| core.write_counts(*node).total == 0);
-    let (figures, usual) = (&assessment.account.figures, assessment.standard.usual.as_ref());
+    let figures = &assessment.account.figures;
+    let usual = assessment.standard.usual.as_ref();
     let is_as_fast =
         figures.requests > 0 && usual.is_some_and(|it| it.total_latency == figures.total_latency);
     if is_about(&[FaultType::Slow])

@@ -77,12 +77,17 @@ impl FailedRequest {
         replay.simulation.record_details(false);
         // The open requests by client and operation number, each with the event and the time at which it began.
         let mut open: Map<(u32, u64), (Operation, u64, u64)> = Map::new();
-        let (mut observations, mut count, mut found, mut is_done) = (Vec::new(), 0, None, false);
+        let mut observations = Vec::new();
+        let mut count = 0;
+        let mut found = None;
+        let mut is_done = false;
         while !is_done {
             is_done = replay.run(run, run.now(), EVENTS_PER_SLICE);
             replay.simulation.drain(&mut observations);
             for observation in observations.drain(..) {
-                let (client, event, time) = (observation.node.0, observation.event, observation.time);
+                let client = observation.node.0;
+                let event = observation.event;
+                let time = observation.time;
                 if let ObservationKind::Invoke { operation, .. } = observation.kind {
                     open.insert((client, operation.number), (operation, event, time));
                 } else if let ObservationKind::Complete { number, outcome, attempts } = observation.kind
@@ -141,7 +146,8 @@ impl FailedRequest {
         }
         let mut journey = Journey::follow(run, self.client, self.first_event, self.last_event, self.ended);
         self.drop_unrelated_hops(run, &mut journey.hops);
-        let (hops, client) = (&journey.hops, self.client);
+        let hops = &journey.hops;
+        let client = self.client;
         let attempts = hop_steps(run, hops, client, &|hop| hop.from == client);
         let forwarded = hop_steps(run, hops, client, &|hop| hop.from != client && is_request(run, hop));
         let stopped = hop_steps(run, hops, client, &|hop| {

@@ -93,7 +93,8 @@ fn find_worst(run: &Experiment) -> Result<(Subject, Assessment), SearchError> {
         return Ok((find_typical_violation(run, result, is_harm(result))?, assessment));
     }
     // A statement can fail, but it is not a request.
-    let (has_script, faults) = (run.capabilities.script.is_some(), numbered_faults(run));
+    let has_script = run.capabilities.script.is_some();
+    let faults = numbered_faults(run);
     if has_script && faults.is_empty() {
         return Err(SearchError::new("interleavings-no-anomaly", &[]));
     }
@@ -114,7 +115,8 @@ fn find_typical_violation(
     result: &CheckResult,
     is_harm: bool,
 ) -> Result<Subject, SearchError> {
-    let (mut subject, marks) = (find_violation(run, &result.id)?, marks(run, result));
+    let mut subject = find_violation(run, &result.id)?;
+    let marks = marks(run, result);
     if let Subject::Violation { violation, since, .. } = &mut subject
         && is_harm
         && marks.get(marks.len() / 2).is_some_and(|EventMark { time: median, .. }| median < since)
@@ -216,7 +218,8 @@ fn latest_occurrence(run: &Experiment, mut subject: Subject) -> Subject {
 /// time of that fault and the first occurrence after it.
 fn after_latest_fault(run: &Experiment, id: &str) -> Option<(Nanos, Violation)> {
     let marks = marks(run, &grade(run, id)?);
-    let (EventMark { time: first, .. }, EventMark { time: last, .. }) = (*marks.first()?, *marks.last()?);
+    let EventMark { time: first, .. } = *marks.first()?;
+    let EventMark { time: last, .. } = *marks.last()?;
     let (since, _) = effective_origins(run).into_iter().rfind(|(at, _)| first < *at && *at <= last)?;
-    Some((since, Violation::find_at(run, id, marks.into_iter().find(|EventMark { time, .. }| *time >= since)?)?))
+    Some((since, Violation::find_at(run, id, marks.into_iter().find(|mark| mark.time >= since)?)?))
 }

@@ -83,7 +83,8 @@ pub(super) fn outcome(assessment: &Assessment, headline: &str) -> String {
 
 /// The last step of a report, unless nothing has gone wrong. It follows the step at `latest`.
 pub(super) fn ending_step(run: &Experiment, assessment: &Assessment, latest: Nanos) -> Option<Draft> {
-    let (overall, until) = (assessment.overall(), assessment.until());
+    let overall = assessment.overall();
+    let until = assessment.until();
     let data = assessment.account.harms.first().filter(|harm| harm.counts_lost_writes());
     let recovered_at = match overall.recovery {
         Recovery::NotNeeded => 0,

@@ -55,7 +55,8 @@ impl Canvas {
         let has_changed = stage_area.is_some_and(|area| self.update_stage(player, area));
         let previous = std::mem::take(&mut self.plots);
         for (pane, area) in plots.into_iter().zip(areas) {
-            let (mut drawing, size) = (Drawing::default(), (area.width, area.height));
+            let mut drawing = Drawing::default();
+            let size = (area.width, area.height);
             on_demand!(
                 part::FIGURE_PLOTS,
                 match pane {
@@ -71,8 +72,11 @@ impl Canvas {
     }
 
     fn update_stage(&mut self, player: &Player, area: Rect) -> bool {
-        let (run, figure) = (player.run(), player.figure());
-        let (scenario, mut frame, hidden) = (run.document(), run.frame(), &player.parcels.hidden);
+        let run = player.run();
+        let figure = player.figure();
+        let scenario = run.document();
+        let mut frame = run.frame();
+        let hidden = &player.parcels.hidden;
         let spotlight = player.moment().and_then(|index| scenario.spotlight(index)).unwrap_or_default();
         let board = spotlight.board.or_else(|| scenario.board.clone());
         let spotlight = Spotlight { subjects: spotlight.subjects, callout: spotlight.callout };
@@ -108,7 +112,8 @@ impl Canvas {
         options.hides_board =
             figure.shows(MAP) && !figure.shows(BOARD) && snapshot.scene.layout != Layout::BoardOnly;
         options.follows_subjects = figure.show.is_empty();
-        (options.spotlight, options.hides_callout) = (spotlight, !player.is_at_moment());
+        options.spotlight = spotlight;
+        options.hides_callout = !player.is_at_moment();
         if (&snapshot, &options) == (&self.snapshot, &self.options) {
             return false;
         }
@@ -121,7 +126,9 @@ impl Canvas {
         if !picture.has_same_routes(&self.picture) {
             self.traffic = Traffic::default();
         }
-        (self.snapshot, self.options, self.picture) = (snapshot, options, picture);
+        self.snapshot = snapshot;
+        self.options = options;
+        self.picture = picture;
         true
     }
 
@@ -141,7 +148,8 @@ impl Canvas {
     /// The servers on the map.
     pub fn servers(&self) -> Vec<Server> {
         let server = |actor: &Actor| {
-            let (area, is_up) = (self.picture.node(actor.id)?.body, actor.status == Status::Up);
+            let area = self.picture.node(actor.id)?.body;
+            let is_up = actor.status == Status::Up;
             Some(Server { node: actor.id, description: actor.description(), is_up, area })
         };
         self.snapshot.actors.iter().filter(|actor| !actor.is_client).filter_map(server).collect()

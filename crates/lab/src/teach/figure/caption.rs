@@ -42,7 +42,8 @@ impl LiveCaption {
         }
         let narration::Statement { text, rule, .. } = caption.statement;
         self.line = Line { text, rule, is_news: caption.kind != CaptionKind::Rule };
-        (self.id, self.is_violation) = (caption.id, is_violation);
+        self.id = caption.id;
+        self.is_violation = is_violation;
     }
 
     pub(super) fn is_being_read(&self) -> bool {

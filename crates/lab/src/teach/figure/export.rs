@@ -31,7 +31,8 @@ impl Export {
 
     /// The settings that can become controls. The system's key settings come first.
     pub fn controls(&self) -> Vec<Labeled<figure::Control>> {
-        let (scenario, algorithm) = (self.run.document(), self.run.instance().algorithm());
+        let scenario = self.run.document();
+        let algorithm = self.run.instance().algorithm();
         let mut names: Vec<&str> = self.run.capabilities.key_settings.split_whitespace().collect();
         let others = algorithm.params.iter().map(|param| param.id).filter(|id| !names.contains(id));
         names.extend(Vec::from_iter(others).into_iter().chain(COMMON_SETTINGS));
@@ -68,7 +69,9 @@ impl Export {
         let mut scenario = self.run.document().clone();
         if !figure.buttons.is_empty() && figure.buttons == self.fault_buttons() {
             // The reader injects them instead, so a story's texts would describe another run.
-            (scenario.faults, scenario.moments, scenario.view.story) = (Vec::new(), Vec::new(), None);
+            scenario.faults = Vec::new();
+            scenario.moments = Vec::new();
+            scenario.view.story = None;
         }
         let story = scenario.view.story.take().filter(|id| is_story(&scenario, id));
         catalog().leave_out_defaults(&mut scenario);

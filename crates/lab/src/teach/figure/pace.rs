@@ -96,7 +96,8 @@ impl Pace {
         limit: Nanos,
         is_reading: bool,
     ) {
-        let (start, slow) = (run.now(), self.delay as f64 / 1e9 / FLIGHT_SECONDS);
+        let start = run.now();
+        let slow = self.delay as f64 / 1e9 / FLIGHT_SECONDS;
         let at_speed = |speed: f64| start + (seconds * speed * 1e9).ceil() as u64;
         if let Some(speed) = self.fixed_speed {
             run.advance(at_speed(speed).min(limit), FRAME_EVENTS);
@@ -143,7 +144,8 @@ impl Pace {
         limit: u64,
         is_reading: bool,
     ) {
-        let (mut seconds_left, first_event) = (seconds, run.events());
+        let mut seconds_left = seconds;
+        let first_event = run.events();
         for _ in 0..MAX_STEPS {
             let flight = parcels.shortest_flight(run, self.delay);
             // A message on a much slower link takes twice the usual time.

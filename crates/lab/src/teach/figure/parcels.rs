@@ -44,7 +44,8 @@ impl Parcels {
     /// takes `delay` to show that.
     fn visible(&mut self, run: &Experiment, delay: Nanos) -> impl Iterator<Item = (&MessageFrame, f64, bool)> {
         update_frame(run, &mut self.frame, FrameUpdate { messages_only: true, message_ids: false });
-        let (now, hidden) = (run.now(), &self.hidden);
+        let now = run.now();
+        let hidden = &self.hidden;
         self.frame.messages.iter().filter(|message| !hidden.contains(&message.kind)).filter_map(
             move |message| {
                 let since = |time: u64| now.saturating_sub(time) as f64 / delay as f64;

@@ -78,7 +78,8 @@ pub struct Player {
 
 /// Opens the run for the reader's choices, at time 0.
 fn open(setup: &Setup, choices: &Choices) -> Result<(Experiment, Pace, Parcels), Problems> {
-    let (run, figure) = (Experiment::open(&setup.scenario(choices)?)?, &setup.figure);
+    let run = Experiment::open(&setup.scenario(choices)?)?;
+    let figure = &setup.figure;
     if run.simulation.core().nodes.iter().filter(|node| !node.absent).count() > MAX_NODES {
         let text = translate("figure-too-many-nodes", &[("max", MAX_NODES.to_string())]);
         return Err(Problems::one(problem("", &text)));
@@ -130,7 +131,8 @@ impl Player {
         }
         self.run.seek(time);
         while !self.run.run_checker(CHECKER_STEPS) {}
-        (self.live_caption, self.rest_seconds) = (LiveCaption::default(), 0.0);
+        self.live_caption = LiveCaption::default();
+        self.rest_seconds = 0.0;
         self.jumps += 1;
         self.update_caption(0.0);
     }
@@ -179,7 +181,8 @@ impl Player {
             moments().find(|(index, _)| scenario.moments[*index].spotlight.decisive).or(moments().last());
         let effect = self.pace.last_effect.map(|time| time + SETTLING_DELAYS * self.pace.delay);
         let described = self.button_caption().map(|(time, _)| time);
-        let (effect, start) = (effect.max(described), self.run.now());
+        let effect = effect.max(described);
+        let start = self.run.now();
         if let Some((_, time)) = decisive.filter(|_| !self.setup.figure.shows(CHART)) {
             return self.jump(time);
         } else if self.is_about_outcome() {
@@ -205,7 +208,8 @@ impl Player {
     /// Returns whether the end of the run says most: it has the whole chart, the result of every scripted operation, or the
     /// total effect of something that lasts.
     fn is_about_outcome(&self) -> bool {
-        let (scenario, figure) = (self.run.document(), self.figure());
+        let scenario = self.run.document();
+        let figure = self.figure();
         let takes_turns = scenario.workload.clients > 0 && scenario.workload.mode == Mode::Closed;
         let adds_up = (self.pace.last_effect.is_some() || !takes_turns)
             && scenario.faults.iter().all(|fault| fault.lasts.is_none());
@@ -231,7 +235,8 @@ impl Player {
     /// # Errors
     /// Says why the input does not fit the reader's other choices. The figure then stays as it was.
     pub fn take(&mut self, input: Input) -> Result<(), String> {
-        let (mut choices, now) = (self.choices.clone(), self.run.now());
+        let mut choices = self.choices.clone();
+        let now = self.run.now();
         match input {
             Input::Press(index) if index < self.setup.figure.buttons.len() => {
                 choices.edits.push((now, Edit::Button(index)))
@@ -292,8 +297,8 @@ impl Player {
 
     /// The caption that the author or the story supplies, unless it is the live caption's turn.
     fn written_caption(&self) -> Option<&str> {
-        let (scenario, own) =
-            (self.run.document(), self.setup.figure.caption.as_ref().and_then(|it| it.as_str()));
+        let scenario = self.run.document();
+        let own = self.setup.figure.caption.as_ref().and_then(|it| it.as_str());
         match self.button_caption() {
             Some((time, text)) if self.run.now() >= time => Some(text),
             Some(_) if own.is_some() => own,
@@ -361,7 +366,8 @@ impl Player {
 
     /// Whether a button has been pressed, and cannot be pressed again. An action can, unless it adds a node.
     pub fn is_used(&self, index: usize) -> bool {
-        let (button, system) = (&self.setup.figure.buttons[index], &self.run.document().system);
+        let button = &self.setup.figure.buttons[index];
+        let system = &self.run.document().system;
         let action = button.action.as_ref().zip(catalog().algorithm(&system.pattern, &system.algorithm));
         let adds_node = action
             .and_then(|(action, system)| system.action(&action.kind))

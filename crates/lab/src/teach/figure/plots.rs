@@ -77,11 +77,13 @@ pub(super) fn draw_chart(
 
     *highest =
         chart.lines.iter().flat_map(|ChartLine { values, .. }| values).flatten().copied().fold(highest.max(1.0), f64::max);
-    let (ticks, end) = (linear_ticks(0.0, *highest, 4), run.duration() as f64);
+    let ticks = linear_ticks(0.0, *highest, 4);
+    let end = run.duration() as f64;
     let area = rect(48.0, at.y + 16.0, width - 66.0, height - at.y - 40.0);
     let axes = Axes::new(area, Scale::linear(0.0, end), Scale::spanning(&ticks));
     for fault in run.faults().iter().filter(|fault| fault.from <= run.now()) {
-        let (left, right) = (axes.x(fault.from as f64), axes.x(fault.to.min(run.now()) as f64));
+        let left = axes.x(fault.from as f64);
+        let right = axes.x(fault.to.min(run.now()) as f64);
         drawing.rects(vec![Rect { x: left, width: (right - left).max(1.5), ..area }], Color::BAD.at(0.08));
     }
     axes.draw_grid(drawing, &ticks, &format_number);
@@ -106,7 +108,8 @@ pub(super) fn draw_chart(
 
 /// Draws the latest events. The window moves on by half its length whenever the cursor reaches its end.
 pub(super) fn draw_diagram(drawing: &mut Drawing, player: &Player, (width, height): (f64, f64)) {
-    let (run, parcels) = (player.run(), &player.parcels);
+    let run = player.run();
+    let parcels = &player.parcels;
     let step = round_step((DIAGRAM_DELAYS * player.pace.delay) as f64, AXIS_INTERVALS as usize);
     let usual = AXIS_INTERVALS * step as u64;
     let length =

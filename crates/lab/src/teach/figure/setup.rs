@@ -84,7 +84,9 @@ impl Setup {
         }
         if *choices != self.initial_choices() {
             // A story's texts describe another run.
-            (scenario.moments, scenario.ending, scenario.view.story) = (Vec::new(), None, None);
+            scenario.moments = Vec::new();
+            scenario.ending = None;
+            scenario.view.story = None;
         }
         Ok(scenario)
     }

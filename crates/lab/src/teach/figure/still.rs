@@ -17,7 +17,8 @@ const FOOTER_HEIGHT: f64 = 28.0;
 
 /// Draws the figure at its cursor as an SVG file. If there is a `url`, the picture links to it.
 pub fn still_svg(player: &mut Player, url: Option<&str>) -> String {
-    let ((width, height), mut canvas) = (SIZE, Canvas::default());
+    let (width, height) = SIZE;
+    let mut canvas = Canvas::default();
     canvas.update(player, width, height);
     let mut layers = canvas.layers();
     layers.push((point(0.0, 0.0), canvas.messages(player, true)));

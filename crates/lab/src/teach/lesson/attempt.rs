@@ -107,7 +107,8 @@ impl Attempt {
             if text.len() <= max_chars {
                 break;
             }
-            (attempt.steps[index].start, attempt.steps[index].end) = (None, None);
+            attempt.steps[index].start = None;
+            attempt.steps[index].end = None;
             text = attempt.encode();
         }
         text

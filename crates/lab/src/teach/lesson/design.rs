@@ -9,7 +9,8 @@ use crate::catalog::declarations::catalog;
 /// The dotted names of the settings that differ between two designs. Adding or removing a part or a step
 /// changes all of its settings.
 pub(super) fn changed_settings(initial: &Scenario, current: &Scenario) -> Vec<String> {
-    let (before, after) = (settings(initial), settings(current));
+    let before = settings(initial);
+    let after = settings(current);
     let changed = before.iter().filter(|(name, value)| after.get(*name) != Some(value));
     let added = after.iter().filter(|(name, _)| !before.contains_key(*name));
     changed.chain(added).map(|(name, _)| name.clone()).collect()

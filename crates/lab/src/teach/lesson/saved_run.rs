@@ -27,7 +27,8 @@ impl Record for SavedRun {
 impl SavedRun {
     /// Saves `run` and its cursor. `opening` is the lesson's unmodified run.
     pub fn new(opening: &Scenario, run: &Scenario) -> Self {
-        let (before, after) = (run_as_json(opening), run_as_json(run));
+        let before = run_as_json(opening);
+        let after = run_as_json(run);
         let mut changes = Params::new();
         for &name in RUN_FIELDS {
             if let Some(value) = after.get(name).filter(|value| before.get(name) != Some(value)) {

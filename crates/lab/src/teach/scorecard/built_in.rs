@@ -20,7 +20,8 @@ scorecards!("load_balancing", "sharding", "replication", "leader_election", "eve
 pub(super) fn document(id: &str) -> Option<Value> {
     let id = id.to_lowercase().replace(['-', ' '], "_");
     let text = DOCUMENTS[IDS.iter().position(|other| *other == id)?];
-    let (mut file, prefix) = (json::parse(text).ok()?, format!("scorecard-{}", id.replace('_', "-")));
+    let mut file = json::parse(text).ok()?;
+    let prefix = format!("scorecard-{}", id.replace('_', "-"));
     for list in ["rows", "columns"] {
         for entry in file[list].as_array_mut()? {
             let id = format!("{prefix}-{}", entry.as_object_mut()?.shift_remove("name")?.as_str()?);

@@ -58,7 +58,8 @@ impl Change {
     /// The first of them begins when the table's own do. The runs get longer if the last would not fit into them.
     pub fn add_column(run: &Scenario, table: &Scorecard) -> Option<Self> {
         let start_actions = default_scenario(&run.system.pattern, &run.system.algorithm).actions;
-        let (mut faults, mut actions) = (faults_by_role(run), run.actions.clone());
+        let mut faults = faults_by_role(run);
+        let mut actions = run.actions.clone();
         actions.retain(|action| !start_actions.contains(action));
         let mut times = Vec::from_iter(
             faults.iter_mut().map(|it| &mut it.at).chain(actions.iter_mut().map(|it| &mut it.at)),
@@ -81,7 +82,8 @@ impl Change {
     /// Returns the text of the document with this change, and with the comments of `source`, which the document was read
     /// from. It may be invalid.
     pub fn apply(self, source: &str, document: &Value) -> String {
-        let (mut changed, mut comments) = (document.clone(), Comments::read(source));
+        let mut changed = document.clone();
+        let mut comments = Comments::read(source);
         match self {
             Self::Add(list, entry) => {
                 changed[list.field()] = [list.entries(document), &[entry]].concat().into()

@@ -57,10 +57,11 @@ impl Trial {
         experience.advance(period.from.saturating_sub(1))?;
         let before: Map<u32, u64> = request_counts(&experience.run).iter().map(|count| (count.node, count.requests)).collect();
         let count = |it: &Experience| leader_count(it.run.simulation.as_ref(), it.run.instance().algorithm());
-        let (mut leaders, mut leadership) =
-            ([experience.run.leader(), None], count(&experience).map(|_| [0, 0]));
+        let mut leaders = [experience.run.leader(), None];
+        let mut leadership = count(&experience).map(|_| [0, 0]);
         let step = if leadership.is_some() { LEADER_INTERVAL.max(end / MAX_LEADER_SAMPLES) } else { end };
-        let (mut now, mut requests) = (period.from, Vec::new());
+        let mut now = period.from;
+        let mut requests = Vec::new();
         while now < end {
             let next = (now + step).min(if now < period.to { period.to } else { end });
             experience.advance(next)?;
@@ -166,7 +167,8 @@ impl Measures {
 
     /// Measures a run against the `healthy` one, or by itself if it is the healthy one.
     pub(super) fn new(trial: &Trial, healthy: Option<&Trial>) -> Self {
-        let (Trial { experience, period, .. }, run) = (trial, &trial.experience.run);
+        let Trial { experience, period, .. } = trial;
+        let run = &trial.experience.run;
         let _names = run.use_names();
         let standard = match healthy {
             Some(healthy) => Standard::against(&healthy.experience, period.from),

@@ -117,7 +117,8 @@ impl Scorecard {
     /// # Errors
     /// Returns the mistakes, in the order of their lines.
     pub fn read(source: &str) -> Result<Self, Vec<Mistake>> {
-        let (document, block) = (Self::parse(source)?, Block::parse(source)?);
+        let document = Self::parse(source)?;
+        let block = Block::parse(source)?;
         Self::new(document).map_err(|problems| block.locate(&problems))
     }
 

@@ -96,7 +96,8 @@ pub(super) fn systems(document: &Value) -> Result<Vec<Scenario>, Problems> {
 pub(super) fn plan(document: &Value) -> Result<(Vec<Scenario>, Vec<Result<Plan, String>>), Problems> {
     let systems = systems(document)?;
     let base = complete_base(&document["base"], &systems);
-    let (mut rows, mut cells) = (Vec::new(), Vec::new());
+    let mut rows = Vec::new();
+    let mut cells = Vec::new();
     for ((index, row), system) in List::Rows.entries(document).iter().enumerate().zip(&systems) {
         let sources = [(format!("rows[{index}]"), row), ("base".to_owned(), &document["base"])];
         let healthy = row_document(&base, row, system, &systems);
@@ -151,7 +152,8 @@ fn complete_base(base: &Value, systems: &[Scenario]) -> Value {
 }
 
 fn row_document(base: &Value, row: &Value, system: &Scenario, all: &[Scenario]) -> Value {
-    let (mut document, shared) = (base.clone(), &base["system"]);
+    let mut document = base.clone();
+    let shared = &base["system"];
     document["system"] = row_system(shared, &row["system"]);
     let declaration = |it: &Scenario| catalog().algorithm(&it.system.pattern, &it.system.algorithm);
     let usual_count = declaration(&all[0]).zip(declaration(system));

@@ -41,9 +41,11 @@ impl Runner {
     }
 
     fn run_seeds(&mut self, scorecard: &Scorecard, cell: usize) -> Result<Vec<Measures>, String> {
-        let (plan, row) = (scorecard.cells[cell].as_ref()?, &scorecard.rows[cell / scorecard.column_count()]);
+        let plan = scorecard.cells[cell].as_ref()?;
+        let row = &scorecard.rows[cell / scorecard.column_count()];
         if self.row != *row {
-            (self.row, self.healthy) = (row.clone(), Vec::new());
+            self.row = row.clone();
+            self.healthy = Vec::new();
         }
         self.healthy.retain(|(seed, _)| scorecard.seeds.contains(seed));
         let too_large = || translate("scorecard-too-many-events", &[]);

@@ -22,8 +22,10 @@ const GAP: f64 = 6.0;
 const PADDING: f64 = 9.0;
 
 pub(super) fn svg(table: &Table) -> String {
-    let (left, top) = (MARGIN + NAME_WIDTH, MARGIN + TITLE_HEIGHT + HEADER_HEIGHT);
-    let (columns, rows) = (table.columns.len() as f64, table.rows.len() as f64);
+    let left = MARGIN + NAME_WIDTH;
+    let top = MARGIN + TITLE_HEIGHT + HEADER_HEIGHT;
+    let columns = table.columns.len() as f64;
+    let rows = table.rows.len() as f64;
     let needed = (left + columns * MIN_CELL.0 + MARGIN, top + rows * MIN_CELL.1 + FOOTER_HEIGHT + MARGIN);
     let scale = (needed.0 / SIZE.width).max(needed.1 / SIZE.height).max(1.0);
     let size = Size { width: SIZE.width * scale, height: SIZE.height * scale };

@@ -134,8 +134,10 @@ impl Scorecard {
     }
 
     fn row_heading(&self, index: usize) -> Heading {
-        let (entry, row) = (&List::Rows.entries(&self.document)[index], &self.rows[index]);
-        let (system, mut note) = (labels::system_name(algorithm_of(row)), text_of(entry, "note"));
+        let entry = &List::Rows.entries(&self.document)[index];
+        let row = &self.rows[index];
+        let system = labels::system_name(algorithm_of(row));
+        let mut note = text_of(entry, "note");
         let servers = translate_count("scorecard-servers", servers_and_helpers(row).0.len() as u64);
         let settings = [vec![servers], changed_settings(row, &|_| true)].concat().join("; ");
         if entry.get("note").is_none() {
@@ -171,7 +173,8 @@ impl Scorecard {
 
     /// Puts the outcome of the cell with this number into words.
     pub fn cell(&self, index: usize, outcome: &Outcome) -> Cell {
-        let (row, column) = (index / self.column_count(), index % self.column_count());
+        let row = index / self.column_count();
+        let column = index % self.column_count();
         let names = Cell {
             row: self.row_heading(row).name,
             column: self.column_heading(column).name,
@@ -186,7 +189,8 @@ impl Scorecard {
         };
         let wording = |run| Wording { run, algorithm: algorithm_of(&plan.scenario) };
         let median = wording(&runs[runs.len() / 2]);
-        let (run, headline) = (median.run, median.headline());
+        let run = median.run;
+        let headline = median.headline();
         let title =
             translate("scorecard-run-title", &[("row", names.row.clone()), ("column", names.column.clone())]);
         let scenario = Scenario {
@@ -238,7 +242,8 @@ impl Scorecard {
     /// The scenario of the cell below this one, if a comparison can describe it.
     fn next_row(&self, index: usize) -> Option<&Scenario> {
         let scenario = |cell: usize| Some(&self.cells.get(cell)?.as_ref().ok()?.scenario);
-        let (own, other) = (scenario(index)?, scenario(index + self.column_count())?);
+        let own = scenario(index)?;
+        let other = scenario(index + self.column_count())?;
         let inputs =
             |it: &Scenario| json!([to_value(&it.workload), to_value(&it.network), to_value(&it.topology)]);
         (own.system != other.system && inputs(own) == inputs(other)).then_some(other)
@@ -266,7 +271,7 @@ fn beside(mut scenario: Scenario, other: &Scenario) -> Scenario {
     }
     let algorithm = Some(system.algorithm.clone()).filter(|id| *id != scenario.system.algorithm);
     let nodes = system.nodes.filter(|_| system.nodes != scenario.system.nodes);
-    (scenario.compare, scenario.view.compare) =
-        (Some(Compare { algorithm, nodes, params, ..Compare::default() }), true);
+    scenario.compare = Some(Compare { algorithm, nodes, params, ..Compare::default() });
+    scenario.view.compare = true;
     scenario
 }

@@ -91,7 +91,8 @@ impl Wording<'_> {
     }
 
     fn harm(&self, harm: &Harm) -> Phrase {
-        let (run, promise) = (self.run, harm.promise.as_deref().unwrap_or_default());
+        let run = self.run;
+        let promise = harm.promise.as_deref().unwrap_or_default();
         let is_same =
             |it: &Invariant| it.is_whole_promise && it.promise == promise && it.id == NO_WRITE_DROPPED;
         let drops_writes = promise == NO_WRITE_DROPPED || self.algorithm.invariants.iter().any(is_same);
@@ -130,7 +131,9 @@ impl Wording<'_> {
 
     /// The run's other harms and figures, the most telling first. The first is the cell's second line.
     pub(super) fn details(&self) -> Vec<String> {
-        let (run, worst, headline) = (self.run, self.run.worst(), self.headline());
+        let run = self.run;
+        let worst = self.run.worst();
+        let headline = self.headline();
         let is = |kind| worst.is_some_and(|harm| harm.kind == kind);
         let mut harms = Vec::from_iter(run.harms.iter().map(|harm| self.harm(harm)));
         harms.retain(|phrase| {
@@ -183,7 +186,8 @@ impl Wording<'_> {
 
     /// The figures that only the selected cell has room for.
     pub(super) fn fine_print(&self) -> Vec<String> {
-        let (run, headline) = (self.run, self.headline());
+        let run = self.run;
+        let headline = self.headline();
         let phrases = [
             (headline.id == "slow").then(|| Phrase::time("slow-after", run.slow_after)),
             (run.leaderless > 0).then(|| Phrase::time("leaderless", run.leaderless)),

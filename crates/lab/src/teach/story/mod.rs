@@ -111,7 +111,8 @@ impl Lookahead {
         let is_complete = checker_caught_up && moments_resolved && experiment.finished();
         if is_complete && let Some(experiment) = self.experiment.take() {
             self.final_plan = self.build_plan(&experiment, is_complete);
-            let (document, checks) = (experiment.document(), experiment.checks());
+            let document = experiment.document();
+            let checks = experiment.checks();
             let violations = checks.violations().into_iter().chain(checks.invariant_violation_marks());
             self.violation_times = violations.map(|EventMark { time, .. }| time).collect();
             let opening = self.opening_time().unwrap_or_else(|| default_opening_time(document));

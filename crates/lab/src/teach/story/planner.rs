@@ -243,7 +243,8 @@ impl PlanInput<'_> {
             split_at(segments, boundary);
         }
         for (index, budget) in budgets.into_iter().enumerate() {
-            let (from, to) = (boundaries[index], boundaries[index + 1]);
+            let from = boundaries[index];
+            let to = boundaries[index + 1];
             let range = indices_between(segments, from, to);
             // Do not rush through the part that the lookahead has not covered, because it may contain
             // highlights.
@@ -270,7 +271,8 @@ impl PlanInput<'_> {
             split_at(segments, *boundary);
         }
         for pair in boundaries.windows(2).filter(|pair| pair[0] < pair[1]) {
-            let (from, to) = (pair[0], pair[1]);
+            let from = pair[0];
+            let to = pair[1];
             let budget = if to <= opening {
                 Budget::BEFORE_OPENING
             } else if to <= first.time {

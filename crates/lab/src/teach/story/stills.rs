@@ -104,7 +104,8 @@ fn moment_times(scenario: &Scenario) -> Result<Vec<(usize, Nanos)>, Problems> {
 impl Still {
     /// Captures the stage at the cursor, with the caption and the spotlight of one of the scenario's moments.
     pub fn new(experiment: &Experiment, moment: Option<usize>) -> Self {
-        let (scenario, mut frame) = (experiment.document(), experiment.frame());
+        let scenario = experiment.document();
+        let mut frame = experiment.frame();
         let spotlight = moment.and_then(|index| scenario.spotlight(index)).unwrap_or_default();
         let board = spotlight.board.or_else(|| scenario.board.clone());
         let caption = moment.and_then(|index| scenario.moments.get(index)).map(|moment| moment.text.clone());

@@ -26,7 +26,9 @@ const MAX_OUTCOME_LENGTH: usize = 100;
 pub fn thumbnail_symbol(id: &str, scenario: &Scenario) -> Result<String, Problems> {
     let still = thumbnail_still(scenario)?;
     let thumbnail = card::thumbnail_of_subjects(&still.snapshot, &still.spotlight, &still.messages);
-    let (width, height, outcome) = (card::WIDTH, card::HEIGHT, escape(&still.caption));
+    let width = card::WIDTH;
+    let height = card::HEIGHT;
+    let outcome = escape(&still.caption);
     Ok(format!(
         "<symbol id=\"{id}\" viewBox=\"0 0 {width} {height}\"><title>{outcome}</title>{thumbnail}</symbol>\n"
     ))

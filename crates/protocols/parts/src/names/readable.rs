@@ -93,7 +93,7 @@ impl Naming {
             Some(Model::Set) => (PEOPLE, GROCERIES),
             Some(_) => (PEOPLE, CITIES),
         };
-        let prefix = capabilities.key_prefixes.iter().find(|KeyPrefix { algorithm: id, .. }| *id == algorithm.id);
+        let prefix = capabilities.key_prefixes.iter().find(|prefix| prefix.algorithm == algorithm.id);
         let keys = prefix.map_or(words, |KeyPrefix { prefix, .. }| std::slice::from_ref(prefix));
         Self { keys, values, clients: clients.into(), writes: Some(Rc::default()), is_counting: false }
     }

@@ -117,7 +117,8 @@ impl<'a> NarrationContext<'a> {
 
     /// Returns the median time for a message and its reply, including the delays that faults add.
     pub fn round_trip(&self, one: u32, other: u32) -> Nanos {
-        let (one, other) = (NodeId(one), NodeId(other));
+        let one = NodeId(one);
+        let other = NodeId(other);
         self.latency(one, other).saturating_add(self.latency(other, one))
     }
 

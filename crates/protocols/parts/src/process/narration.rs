@@ -57,8 +57,8 @@ impl<'a> Group<'a> {
             let is_cut = |peer: &u32| !self.can_send(node, *peer) || !self.can_send(*peer, node);
             CutLinks { node, peers: Vec::from_iter(working.iter().copied().filter(is_cut)) }
         };
-        let worst = working.iter().rev().map(cut_links).max_by_key(|CutLinks { peers, .. }| peers.len());
-        worst.filter(|CutLinks { peers, .. }| !peers.is_empty())
+        let worst = working.iter().rev().map(cut_links).max_by_key(|links| links.peers.len());
+        worst.filter(|links| !links.peers.is_empty())
     }
 
     /// Explains why each stopped process handles no inputs, and what becomes of its messages.

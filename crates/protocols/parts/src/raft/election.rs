@@ -101,7 +101,8 @@ impl Replica {
     fn request_votes(&mut self, term: u64, campaign: Campaign, ctx: &mut RaftCtx<'_>) {
         let is_pre_vote = campaign == Campaign::PreVote;
         let transfer = campaign == Campaign::Transfer;
-        let (last, last_term) = (self.log.last_index(), self.log.last_term());
+        let last = self.log.last_index();
+        let last_term = self.log.last_term();
         let request = Raft::RequestVote { term, last, last_term, is_pre_vote, transfer };
         // The requests may go out before the candidate's own vote is durable, because figure 2 only requires
         // that before replies. Its log must be durable, though, or it could win votes with entries that a
@@ -149,7 +150,8 @@ impl Replica {
         self.unconfirmed_rounds.clear();
         self.lease_until = 0;
         self.timeout_now_sent = false;
-        let (term, votes) = (self.term, u64::from(self.votes.count_ones()));
+        let term = self.term;
+        let votes = u64::from(self.votes.count_ones());
         ctx.notable(|| Text::new("raft-leads").with("term", term).with("votes", votes));
         self.start_heartbeat_round(ctx);
         if self.config.starts_term_with_no_op {

@@ -73,7 +73,8 @@ impl Log {
         } else {
             Vec::new()
         };
-        (self.base, self.base_term) = (index, term);
+        self.base = index;
+        self.base_term = term;
         self.entries = Chunked::default();
         self.entries.extend(&kept);
     }

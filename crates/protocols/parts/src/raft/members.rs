@@ -127,7 +127,8 @@ mod tests {
         let quorums = |members: Members| (0..64u128).filter(move |set| members.is_quorum(*set));
         for a in 1..64u128 {
             for b in 1..64u128 {
-                let (x, y) = (Members { new: a, old: 0 }, Members { new: b, old: 0 });
+                let x = Members { new: a, old: 0 };
+                let y = Members { new: b, old: 0 };
                 let disjoint = quorums(x).any(|p| quorums(y).any(|q| p & q == 0));
                 assert_eq!(x.quorums_intersect(&y), !disjoint, "{a:b} {b:b}");
             }

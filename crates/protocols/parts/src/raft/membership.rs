@@ -98,7 +98,8 @@ impl Replica {
 
     /// Switches the leader to a configuration that it has just appended.
     pub(super) fn activate_members(&mut self, members: Members, index: u64, ctx: &RaftCtx<'_>) {
-        (self.members, self.members_index) = (members, index);
+        self.members = members;
+        self.members_index = index;
         for node in self.roster.nodes(members.voters()) {
             self.track_progress(node, ctx);
         }

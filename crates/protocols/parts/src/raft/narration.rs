@@ -122,7 +122,8 @@ impl<'a> Group<'a, '_> {
     /// Describes an election timeout that is too short for the votes or the heartbeats to arrive.
     fn short_timeout(&self, connected: u128) -> Option<Reason> {
         let config = self.running().map(|it| &it.config).max_by_key(|it| it.election_min)?;
-        let (all, timeout) = (self.authority.members.voters(), config.election_min);
+        let all = self.authority.members.voters();
+        let timeout = config.election_min;
         let voters = Vec::from_iter(self.nodes(connected & all));
         let late_votes =
             self.context.late_quorum("why-raft-late-votes", &voters, self.majority() as usize, timeout);

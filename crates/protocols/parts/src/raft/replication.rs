@@ -199,7 +199,8 @@ impl Replica {
         self.retry_leave_request(ctx);
         let round = append.round;
         let base = self.log.base_index();
-        let (mut previous, mut previous_term) = (append.previous, append.previous_term);
+        let mut previous = append.previous;
+        let mut previous_term = append.previous_term;
         let mut entries = &append.entries[..];
         // Skip the entries that the snapshot covers. They are committed, so they must match.
         let covered = (base.saturating_sub(previous) as usize).min(entries.len());
@@ -277,7 +278,8 @@ impl Replica {
         let discarded = self.log.last_index() - keep;
         if discarded > 0 {
             self.truncated += discarded;
-            let (last, first) = (self.log.last_index(), self.log.get(keep + 1).copied());
+            let last = self.log.last_index();
+            let first = self.log.get(keep + 1).copied();
             *self.last_truncation = Some(Truncation { keep, last, at: ctx.elapsed(), first });
             ctx.note(|| Text::new("raft-truncates").with("count", discarded).with("leader", from));
         }

@@ -74,7 +74,8 @@ impl Replica {
         let offset = if transfer_index == snapshot.index { acked_bytes } else { 0 };
         progress.chunk = SnapshotProgress { index: snapshot.index, acknowledged_bytes: offset };
         let length = snapshot.bytes.saturating_sub(offset).min(self.config.chunk_bytes);
-        let (term, round) = (self.term, self.round);
+        let term = self.term;
+        let round = self.round;
         ctx.send(to, Raft::InstallSnapshot { term, snapshot: snapshot.clone(), offset, length, round });
     }
 
@@ -116,7 +117,8 @@ impl Replica {
         ctx: &mut RaftCtx<'_>,
     ) {
         assert!(self.role == Role::Follower, "only a follower installs a snapshot");
-        let (index, term) = (snapshot.index, snapshot.term);
+        let index = snapshot.index;
+        let term = snapshot.term;
         // A snapshot of entries that are already committed here adds nothing, so it is only acknowledged.
         if index > self.commit {
             // Progress on a different snapshot does not count.

@@ -156,7 +156,8 @@ pub fn cluster_view(replicas: &[(usize, &Replica)], up: &[bool]) -> (ClusterView
     for (index, replica) in
         replicas.iter().filter(|(index, replica)| up[*index] && replica.role == Role::Leader)
     {
-        let (term, me) = (replica.term, replica.me.index());
+        let term = replica.term;
+        let me = replica.me.index();
         let twin_mark = if *index == me { "" } else { "'" };
         view.bands.push(LaneBand { lane: "leaders", label: localized(
                 "phrase-node-term",

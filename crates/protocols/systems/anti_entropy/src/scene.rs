@@ -195,7 +195,8 @@ impl<'a> Replicas<'a> {
         let replica = self.replicas[node as usize];
         let (write, _) = replica.trail.writes.get(&key)?;
         let age = self.context.status(node).elapsed.saturating_sub(*replica.trail.written_at.get(&key)?);
-        let (value, at) = (format_value(write.value), time(self.context.now().saturating_sub(age)));
+        let value = format_value(write.value);
+        let at = time(self.context.now().saturating_sub(age));
         if self.lost_write(replica, key).is_some() {
             return Some(Note::new(text!("scene-anti-entropy-lost", value = value, time = at), Tone::Bad));
         }

@@ -118,8 +118,8 @@ impl Watch {
     fn check_missing(&mut self, node: usize, sender: usize, settled_count: u32, up: &[usize]) {
         let first = self.nodes[node].delivered.first_missing[sender];
         for sequence in (first..settled_count).take(MAX_REPORTS) {
-            let (id, record) =
-                (MessageId::new(sender, sequence), &mut self.messages[sender][sequence as usize]);
+            let id = MessageId::new(sender, sequence);
+            let record = &mut self.messages[sender][sequence as usize];
             if record.delivered_at[node] > 0 {
                 continue;
             }
@@ -180,7 +180,8 @@ mod tests {
 
     #[test]
     fn repeated_and_invented_deliveries_violate_integrity() {
-        let (mut watch, id) = (Watch::default(), MessageId::new(0, 0));
+        let mut watch = Watch::default();
+        let id = MessageId::new(0, 0);
         let events = [
             Event::Deliver(id),
             Event::Broadcast(id, Content::Statement),

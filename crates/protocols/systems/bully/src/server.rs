@@ -104,7 +104,8 @@ impl Server {
         if let Some(timer) = self.timer.take() {
             ctx.cancel(timer);
         }
-        (self.timer_set_at, self.timer_delay) = (ctx.elapsed(), delay);
+        self.timer_set_at = ctx.elapsed();
+        self.timer_delay = delay;
         self.timer = Some(ctx.set_timer(delay, ()));
     }
 

@@ -69,7 +69,8 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         let became_coordinator = server.is_coordinator() && !state.is_coordinator;
         state.is_coordinator = server.is_coordinator();
         if server.silence_start != state.silence_start {
-            (state.silence_start, state.silence_event) = (server.silence_start, self.event);
+            state.silence_start = server.silence_start;
+            state.silence_event = self.event;
         }
         let silence_event = state.silence_event;
         if became_coordinator {

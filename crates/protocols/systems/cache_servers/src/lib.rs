@@ -218,7 +218,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
             ..SharedConfig::clone(&shared)
         });
         let mut meta = setup.meta(name, role);
-        (meta.workers, meta.sync_time) = (1, own.config.sync.clone());
+        meta.workers = 1;
+        meta.sync_time = own.config.sync.clone();
         (meta, own)
     };
     let (mut database, own) = machine("d1".to_owned(), 1);
@@ -230,7 +231,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         nodes.push((meta, Member::Cache(Cache::new(own, *cache))));
     }
     let mut clients = ClientConfig::new(setup.workload.clone(), shared.caches.clone(), Route::Library);
-    (clients.gives_up_on_unknown_write, clients.sends_timeout) = (true, true);
+    clients.gives_up_on_unknown_write = true;
+    clients.sends_timeout = true;
     clients.has_rising_keys = shared.config.rising;
     library_cluster(setup, nodes, clients, 2, || Member::Library(Library::new(Arc::clone(&shared))))
 }

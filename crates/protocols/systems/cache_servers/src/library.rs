@@ -106,7 +106,8 @@ impl Library {
 
     /// The position of one of the sampled keys. The lowest keys would all be in the first range.
     fn sampled_position(&self, sample: u64) -> u64 {
-        let (is_ordered, keys) = (self.placement.keeps_order(), self.shared.keys);
+        let is_ordered = self.placement.keeps_order();
+        let keys = self.shared.keys;
         self.placement.position(if is_ordered { sample * keys / keys.min(SAMPLED_KEYS) } else { sample })
     }
 
@@ -167,13 +168,16 @@ impl Library {
     /// Waits for these servers, with a timeout.
     fn wait(&mut self, id: u64, stage: Stage, awaited: Vec<u32>, ctx: &mut Ctx<'_, Member>) {
         let Some(op) = self.pending.get_mut(&id) else { return };
-        (op.stage, op.awaited, op.step) = (stage, awaited, op.step + 1);
+        op.stage = stage;
+        op.awaited = awaited;
+        op.step += 1;
         ctx.set_timer(self.shared.config.silence, Timer::CacheTimeout(id, op.step));
     }
 
     fn query(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
         let Some(op) = self.pending.get_mut(&id) else { return };
-        (op.stage, op.step) = (Stage::Database, op.step + 1);
+        op.stage = Stage::Database;
+        op.step += 1;
         op.awaited.clear();
         let key = op.request.operation.key;
         ctx.send(self.shared.database, Envelope::Server(Cached::Query(id, key)));
@@ -196,7 +200,8 @@ impl Library {
 
     fn handle_miss(&mut self, id: u64, from: u32, lease: u64, ctx: &mut Ctx<'_, Member>) {
         let Some(op) = self.pending.get_mut(&id).filter(|op| op.awaited.contains(&from)) else { return };
-        let (key, is_first_miss) = (op.request.operation.key, op.stage == Stage::Cache);
+        let key = op.request.operation.key;
+        let is_first_miss = op.stage == Stage::Cache;
         if is_first_miss {
             op.lease = Some((from, lease));
         }

@@ -165,14 +165,16 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 /// Builds the cluster with its concrete type, so that tests can inspect the servers.
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
-    let (master, plan) = (NodeId(setup.nodes), Arc::new(Plan::first(&servers)));
+    let master = NodeId(setup.nodes);
+    let plan = Arc::new(Plan::first(&servers));
     let mut nodes: Vec<_> = servers
         .iter()
         .map(|me| {
             let name = format!("n{}", me.0 + 1);
             let config = Config::of(setup.settings_of(&name));
             let mut meta = setup.meta(name, 0);
-            (meta.workers, meta.sync_time) = (1, config.sync.clone());
+            meta.workers = 1;
+            meta.sync_time = config.sync.clone();
             let server = Server::new(Arc::new(config), *me, master, Arc::clone(&plan));
             (meta, Member::Replica(Box::new(server)))
         })

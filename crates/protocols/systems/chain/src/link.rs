@@ -79,8 +79,12 @@ impl Server {
     /// Installs a snapshot from the predecessor.
     pub(super) fn install_snapshot(&mut self, state: &Arc<State>, ctx: &mut Ctx<'_, Member>) {
         self.sent.clear();
-        (self.state_epoch, self.clean, self.durable) = (self.plan.epoch, state.last, 0);
-        (self.has_full_state, self.can_read, self.state) = (false, false, Some((**state).clone()));
+        self.state_epoch = self.plan.epoch;
+        self.clean = state.last;
+        self.durable = 0;
+        self.has_full_state = false;
+        self.can_read = false;
+        self.state = Some((**state).clone());
         self.disk.write(Write::Snapshot(Arc::clone(state)), ctx);
         self.advance_when_durable(state.last, ctx);
     }

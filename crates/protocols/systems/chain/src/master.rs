@@ -74,7 +74,8 @@ impl Master {
             self.plan = Arc::new(Plan { epoch: heartbeat.epoch, members: self.plan.members.clone() });
             self.reconfigure(self.plan.members.clone(), ctx);
         }
-        let (mut members, incarnation) = (self.plan.members.clone(), heartbeat.incarnation);
+        let mut members = self.plan.members.clone();
+        let incarnation = heartbeat.incarnation;
         match members.iter().position(|member| member.node == from) {
             Some(index) if members[index].incarnation < heartbeat.incarnation => {
                 // A server that was still waiting for its snapshot has only stale data on its disk.

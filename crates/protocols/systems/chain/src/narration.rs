@@ -135,7 +135,8 @@ impl<'a> Chain<'a> {
             });
             return Some(late?.adjustable("patience"));
         };
-        let (node, lease) = (server.me.0, server.config.lease_duration());
+        let node = server.me.0;
+        let lease = server.config.lease_duration();
         let wait = match server.lease_expiry.saturating_sub(self.context.status(node).elapsed) {
             0 => Reason::blocking(Text::new("why-chain-no-lease")).by([node]),
             left => {

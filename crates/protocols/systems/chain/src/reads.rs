@@ -50,7 +50,8 @@ impl Server {
     fn read(&mut self, read: WaitingRead, ctx: &mut Ctx<'_, Member>) {
         let request = &read.request;
         let key = request.operation.key;
-        let (is_tail, is_member) = (self.is_tail(), self.position().is_some());
+        let is_tail = self.is_tail();
+        let is_member = self.position().is_some();
         let tail_node = self.plan.members.last().map(|member| member.node);
         if !is_tail && self.config.reads == Reads::Tail {
             let may_forward = !read.is_forwarded && is_member;

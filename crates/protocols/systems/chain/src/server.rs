@@ -118,7 +118,9 @@ impl Server {
 
     fn load(&mut self, disk: &Disk) {
         let last = disk.state.last;
-        (self.clean, self.durable, self.has_full_state) = (last, last, true);
+        self.clean = last;
+        self.durable = last;
+        self.has_full_state = true;
         self.state = Some(disk.state.clone());
     }
 
@@ -151,7 +153,8 @@ impl Server {
         if plan.epoch <= self.plan.epoch {
             return;
         }
-        let (old_position, was_tail) = (self.position(), self.is_tail());
+        let old_position = self.position();
+        let was_tail = self.is_tail();
         self.plan = plan;
         self.link = Link { early_report: self.link.early_report.take(), ..Link::default() };
         if self.position().is_none() {
@@ -173,8 +176,13 @@ impl Server {
 
     /// Drops the state after the server was removed from the chain.
     fn leave(&mut self, ctx: &mut Ctx<'_, Member>) {
-        (self.state, self.has_full_state, self.can_read) = (None, false, false);
-        (self.clean, self.durable, self.acked, self.snapshot_last_write) = (0, 0, 0, 0);
+        self.state = None;
+        self.has_full_state = false;
+        self.can_read = false;
+        self.clean = 0;
+        self.durable = 0;
+        self.acked = 0;
+        self.snapshot_last_write = 0;
         self.sent.clear();
         self.retry_waiting_reads(0, ctx);
     }
@@ -210,7 +218,8 @@ impl Server {
     }
 
     fn handle(&mut self, from: NodeId, message: Chain, ctx: &mut Ctx<'_, Member>) {
-        let (current_epoch, is_from_predecessor) = (self.plan.epoch, self.predecessor() == Some(from));
+        let current_epoch = self.plan.epoch;
+        let is_from_predecessor = self.predecessor() == Some(from);
         match message {
             Chain::Configuration(plan, sent) => self.handle_plan(plan, sent, ctx),
             Chain::Resume(resume) => self.handle_resume(from, resume, ctx),
@@ -269,7 +278,9 @@ impl Role<Member> for Server {
         // After a restart, the server knows neither the chain nor which of its writes were committed.
         self.can_read = self.incarnation == 0;
         if !self.can_read {
-            (self.plan, self.link, self.lease_expiry) = (Arc::default(), Link::default(), 0);
+            self.plan = Arc::default();
+            self.link = Link::default();
+            self.lease_expiry = 0;
         }
         self.send_heartbeat(ctx);
     }

@@ -30,7 +30,8 @@ pub struct State {
 impl State {
     /// Applies a write, unless it is a duplicate.
     pub(crate) fn apply(&mut self, update: &Update) -> Applied {
-        let (client, operation) = (update.request.client.0, &update.request.operation);
+        let client = update.request.client.0;
+        let operation = &update.request.operation;
         let applied = self.store.apply(client, operation);
         if let Applied::Fresh(_) = applied {
             self.last = update.number;

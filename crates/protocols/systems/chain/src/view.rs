@@ -27,7 +27,8 @@ fn name(node: NodeId) -> String {
 }
 
 pub(super) fn server(server: &Server, detail: Detail) -> NodeView {
-    let (is_head, is_tail) = (server.position() == Some(0), server.is_tail());
+    let is_head = server.position() == Some(0);
+    let is_tail = server.is_tail();
     let role = match server.position() {
         None => "role-out",
         Some(_) if !server.has_full_state => "role-joining",

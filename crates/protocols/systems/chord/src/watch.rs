@@ -108,7 +108,8 @@ impl Watch {
         is_external: bool,
     ) -> Option<Violation> {
         let survey = Survey::new(peers, up);
-        let (principals, needed) = (survey.principals(), peers[0].config.min_principals());
+        let principals = survey.principals();
+        let needed = peers[0].config.min_principals();
         let is_violated = principals < needed || survey.ids.is_empty() || survey.stranded().next().is_some();
         let is_new = is_violated && !self.is_invariant_violated;
         self.is_invariant_violated = is_violated;

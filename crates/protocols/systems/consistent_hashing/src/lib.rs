@@ -148,9 +148,10 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Shard>> {
     let targets = (0..setup.nodes).map(NodeId).collect();
     let route = if shared.client_failover { Route::Leader } else { Route::Session };
     let mut clients = ClientConfig::new(setup.workload.clone(), targets, route);
-    (clients.waits_for_ready, clients.keeps_working_server) =
-        (shared.client_failover, shared.client_failover);
+    clients.waits_for_ready = shared.client_failover;
+    clients.keeps_working_server = shared.client_failover;
     // The owner answers a forwarded request, and it would apply a repeated write twice.
-    (clients.accepts_relayed_reply, clients.gives_up_on_unknown_write) = (true, true);
+    clients.accepts_relayed_reply = true;
+    clients.gives_up_on_unknown_write = true;
     hosted_cluster(setup, servers.collect(), clients, 1)
 }

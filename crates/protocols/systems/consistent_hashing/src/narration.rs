@@ -65,7 +65,8 @@ struct Ring<'a> {
 
 impl<'a> Ring<'a> {
     fn new(context: &'a NarrationContext<'a>) -> Self {
-        let (servers, mut clients) = (context.servers::<Shard>(), context.clients::<Shard>());
+        let servers = context.servers::<Shard>();
+        let mut clients = context.clients::<Shard>();
         let key_count = clients.first().map_or(0, |(_, client)| client.config().workload.keys);
         clients.retain(|(client, _)| servers.iter().any(|(node, _)| context.are_connected(*client, *node)));
         // The server that has heard of the most moves knows the owners best.
@@ -78,7 +79,9 @@ impl<'a> Ring<'a> {
 
     /// Reports the clients that cannot reach the node through which they enter the cluster.
     fn entry_wait(&self) -> Option<Reason> {
-        let (mut clients, mut entries, mut failures) = (Vec::new(), Vec::new(), 0);
+        let mut clients = Vec::new();
+        let mut entries = Vec::new();
+        let mut failures = 0;
         for (node, client) in &self.clients {
             if let Some(entry) = entry_nodes(client).find(|entry| !self.context.can_reach(*node, entry.0)) {
                 clients.push(*node);

@@ -35,8 +35,11 @@ impl Rings {
         let before = Ring::new(0..members, points, name);
         let after = Ring::new(0..=members, points, name);
         let key_share = 1.0 / preloaded_keys.max(1) as f64;
-        let (old, new) = (u64::from(members.max(1)), u64::from(members + 1));
-        let (mut moved, mut modulo, mut shares) = (0u64, 0u64, vec![0.0; members as usize]);
+        let old = u64::from(members.max(1));
+        let new = u64::from(members + 1);
+        let mut moved = 0u64;
+        let mut modulo = 0u64;
+        let mut shares = vec![0.0; members as usize];
         for key in FIRST_PRELOADED_KEY..FIRST_PRELOADED_KEY + preloaded_keys {
             let position = Self::position(key);
             moved += u64::from(after.owner(position) == members);
@@ -60,12 +63,12 @@ impl Rings {
 
     /// An arc's initial owner.
     pub(super) fn initial_owner(&self, arc: u32) -> u32 {
-        self.after.points().get(arc as usize).map_or(0, |RingPoint { position: point, .. }| self.before.owner(*point))
+        self.after.points().get(arc as usize).map_or(0, |point| self.before.owner(point.position))
     }
 
     /// Whether the joiner gets an arc.
     fn moves_to_joiner(&self, arc: u32) -> bool {
-        self.after.points().get(arc as usize).is_some_and(|RingPoint { node, .. }| *node == self.members)
+        self.after.points().get(arc as usize).is_some_and(|point| point.node == self.members)
     }
 }
 
@@ -108,7 +111,9 @@ pub(super) struct Ownership {
 impl Ownership {
     pub(super) fn new(rings: Arc<Rings>, me: u32) -> Self {
         let joined = me == rings.members;
-        let (moved, leaving, records) = (Set::new(), Set::new(), Map::new());
+        let moved = Set::new();
+        let leaving = Set::new();
+        let records = Map::new();
         Self { rings, me, handed_to_joiner: false, moved, joined, leaving, records }
     }
 
@@ -158,7 +163,7 @@ impl Ownership {
         let points = self.rings.after.points();
         let is_present = |node: &u32| !self.leaving.contains(node) && (self.joined || *node != self.joiner());
         let (before, from) = points.split_at((arc as usize).min(points.len()));
-        from.iter().chain(before).map(|RingPoint { node, .. }| *node).find(is_present)
+        from.iter().chain(before).map(|point| point.node).find(is_present)
     }
 
     /// Whether an arc's keys should be copied to the server `to`.
@@ -221,7 +226,8 @@ impl Ownership {
             let mut record = *record;
             if record.owner == self.me && !is_granted_by_sender {
                 // The handover has not arrived, so the previous owner still counts.
-                (record.version, record.owner) = (record.version.saturating_sub(1), record.previous_owner);
+                record.version = record.version.saturating_sub(1);
+                record.owner = record.previous_owner;
             }
             let is_newer = self.records.get(&record.arc).is_none_or(|current| {
                 // After a crash, a server may grant the same version again. Trust the arc's previous or new

@@ -132,7 +132,8 @@ let tracked = RequestId { key: op.key, id: op.number };
             log.contact(tracked, NodeId(self.ownership.owner(arc)));
         }
         if !self.ownership.owns(arc) {
-            let (me, owner) = (self.ownership.me, self.ownership.owner(arc));
+            let me = self.ownership.me;
+            let owner = self.ownership.owner(arc);
             let is_incoming =
                 self.transfers.contains_key(&owner) && self.ownership.successor(arc) == Some(me);
             if is_incoming && hops > 0 {
@@ -293,7 +294,8 @@ impl Node for Shard {
             };
             ctx.send(NodeId(owner), Envelope::Server(message));
         }
-        let (me, joiner) = (self.ownership.me, self.ownership.joiner());
+        let me = self.ownership.me;
+        let joiner = self.ownership.joiner();
         if me == joiner && !self.ownership.moved.is_empty() {
             let map: Arc<[u32]> = self.ownership.moved.keys().copied().collect();
             let peers = (0..joiner).map(NodeId);

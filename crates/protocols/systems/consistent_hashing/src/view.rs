@@ -76,7 +76,8 @@ fn ring_arcs(servers: &[(usize, &Shard)], rings: &Rings, joined: bool) -> Vec<Ri
         for record in server.ownership.records.values() {
             let (latest, has_arrived) = records.get_or_insert_with(record.arc, || (*record, false));
             if record.version > latest.version {
-                (*latest, *has_arrived) = (*record, false);
+                *latest = *record;
+                *has_arrived = false;
             }
             *has_arrived |= record.version == latest.version && record.owner == server.ownership.me;
         }
@@ -93,7 +94,8 @@ fn ring_arcs(servers: &[(usize, &Shard)], rings: &Rings, joined: bool) -> Vec<Ri
         let old = rings.before.owner(*point);
         let pending = *node == rings.members && !handed_over.is_some_and(|moved| moved.contains(&old));
         let arc = rings.after.successor_index(*point) as u32;
-        let (mut owner, mut moving_from) = (*node, pending.then_some(old));
+        let mut owner = *node;
+        let mut moving_from = pending.then_some(old);
         if let Some((record, has_arrived)) = records.get(&arc) {
             (owner, moving_from) = (record.owner, (!has_arrived).then_some(record.previous_owner));
         }

@@ -17,7 +17,8 @@ pub struct Watch {
 
 /// Whether both servers may serve the same moved arc.
 fn serve_same_arc(a: &Shard, b: &Shard) -> bool {
-    let (a, b) = (&a.ownership, &b.ownership);
+    let a = &a.ownership;
+    let b = &b.ownership;
     let arcs = a.records.keys().chain(b.records.keys());
     a.me != b.me && arcs.into_iter().any(|arc| a.owns(*arc) && b.owns(*arc))
 }

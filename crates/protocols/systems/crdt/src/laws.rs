@@ -107,8 +107,8 @@ impl World {
         }
 
         loop {
-            let (seen, sender_context) =
-                (*self.by_operations[to].seen.vector(), &self.by_operations[from].seen);
+            let seen = *self.by_operations[to].seen.vector();
+            let sender_context = &self.by_operations[from].seen;
             let is_deliverable = |update: &&Update| {
                 sender_context.has(&update.dot)
                     && !update.dot.is_in(&seen)
@@ -125,7 +125,8 @@ impl World {
 
     /// Describes the first violated law, if any.
     fn violated_law(&self, site: usize) -> Option<String> {
-        let (rules, kind) = (self.rules, self.rules.kind);
+        let rules = self.rules;
+        let kind = self.rules.kind;
         let state = &self.by_state[site];
         let join = |one: &State, other: &State| joined(one.clone(), other, rules);
         let [a, b, c] = &self.by_state;
@@ -156,11 +157,13 @@ impl World {
 
 /// Runs a random sequence of steps. Returns any violated law, and the number of updates.
 fn run_sequence(kind: Kind, bug: PlantedBug, seed: u64) -> (Option<String>, usize) {
-    let (mut world, mut draws) = (World::new(kind, bug), Draws(draw::mix(seed)));
+    let mut world = World::new(kind, bug);
+    let mut draws = Draws(draw::mix(seed));
     for _ in 0..STEPS {
         let site = draws.below(SITES as u32) as usize;
         if draws.below(3) > 0 {
-            let (key, edit) = (u64::from(draws.below(KEYS)), draws.edit(kind));
+            let key = u64::from(draws.below(KEYS));
+            let edit = draws.edit(kind);
             world.update(site, key, edit);
         } else {
             let from = (site + 1 + draws.below(SITES as u32 - 1) as usize) % SITES;
@@ -209,7 +212,8 @@ fn dot_order_is_consistent_with_causality() {
     let first = Dot::next(2, &[0; super::clock::SITES]);
     let mut seen = [0; super::clock::SITES];
     seen[2] = 1;
-    let (second, other) = (Dot::next(1, &seen), Dot::next(1, &[0; super::clock::SITES]));
+    let second = Dot::next(1, &seen);
+    let other = Dot::next(1, &[0; super::clock::SITES]);
     assert!(
         first < second && other < first && first.place() < second.place() && other.place() < first.place()
     );

@@ -239,7 +239,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Replica>> {
         let settings = setup.settings_of(&name);
         let config = Config::of(settings);
         let mut meta = setup.meta(name, 0);
-        (meta.workers, meta.sync_time) = (1, config.sync.clone());
+        meta.workers = 1;
+        meta.sync_time = config.sync.clone();
         (meta, Replica::new(config, Rules::of(settings), settings.bool("check"), *me, setup.nodes))
     });
     let replicas = replicas.collect();

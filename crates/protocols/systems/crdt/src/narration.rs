@@ -20,7 +20,8 @@ const CONVERGENCE: &[&str] =
     &["eventual", "strong_convergence", "same_updates_same_value", "as_specified", "as_updates_say"];
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
-    let (config, kind) = (Config::of(context.settings()), Rules::of(context.settings()).kind);
+    let config = Config::of(context.settings());
+    let kind = Rules::of(context.settings()).kind;
     let replicas = context.servers::<Replica>().into_iter().map(|(node, _)| node);
     let (running, stopped): (Vec<u32>, Vec<u32>) = replicas.partition(|node| context.is_running(*node));
     reasons.extend(running.is_empty().then(|| Reason::blocking(Text::new("why-crdt-no-replica"))));

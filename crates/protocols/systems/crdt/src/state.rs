@@ -117,7 +117,9 @@ impl Object {
             (Self::Tagged(_), Effect::Put(value, _)) => Self::Tagged(Tagged::one(update.dot, *value)),
             (Self::Tagged(_), _) => Self::Tagged(Tagged::default()),
             (Self::Text(_), Effect::Insert(predecessor, letter)) => {
-                let (dot, predecessor, letter) = (update.dot, *predecessor, *letter);
+                let dot = update.dot;
+                let predecessor = *predecessor;
+                let letter = *letter;
                 Self::Text(Text::part(Letter { dot, predecessor, letter, is_tombstone: false }))
             }
             (Self::Text(text), Effect::Delete(dot)) => {

@@ -122,7 +122,8 @@ impl Text {
     /// Merges the other text's tombstones and missing characters. Inserting in dot order puts predecessors
     /// first. Returns whether this text changed.
     pub(crate) fn join(&mut self, other: &Self, bug: PlantedBug) -> bool {
-        let (mut missing, mut erased) = (Vec::new(), false);
+        let mut missing = Vec::new();
+        let mut erased = false;
         // The two texts are mostly in the same order, so search from the last match.
         let mut next = 0;
         for letter in &other.letters {

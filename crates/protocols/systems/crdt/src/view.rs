@@ -220,7 +220,8 @@ impl Overview for Replica {
     }
 
     fn overview(replicas: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
-        let (mut keys, mut union) = (Set::new(), [0; SITES]);
+        let mut keys = Set::new();
+        let mut union = [0; SITES];
         for (_, replica) in replicas {
             keys.extend(replica.durable.state.objects.keys().map(|key| (*key, ())));
             let seen = replica.durable.state.seen.vector();

@@ -47,7 +47,8 @@ pub struct Watch {
 
 impl Watch {
     fn remember(&mut self, update: &Arc<Update>) {
-        let (site, number) = (update.dot.site, update.dot.number);
+        let site = update.dot.site;
+        let number = update.dot.number;
         if number <= self.last_updates[site as usize] {
             // The number is being reused, so a crash lost the earlier updates from here on before they were
             // replicated.
@@ -78,7 +79,8 @@ impl Watch {
 
     /// Counts the acknowledged updates to the key just read that this replica has not seen.
     fn missed(&self, replica: &Replica) -> usize {
-        let (seen, key) = (replica.durable.state.seen.vector(), replica.latest_event.read);
+        let seen = replica.durable.state.seen.vector();
+        let key = replica.latest_event.read;
         let updates = key.and_then(|key| self.updates.get(&key));
         let missed = |update: &&Arc<Update>| update.dot.is_in(&self.acknowledged) && !update.dot.is_in(seen);
         updates.map_or(0, |updates| updates.iter().filter(missed).count())

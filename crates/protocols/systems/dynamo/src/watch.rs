@@ -89,8 +89,8 @@ impl Watch {
         if let Some((key, item)) = server.effects.removed_item {
             self.carts.get_or_insert_with(key, Cart::default).deleted.push(item);
         }
-        let (acked_put, created_version) =
-            (server.effects.acked_put.as_ref(), server.effects.created_version.as_ref());
+        let acked_put = server.effects.acked_put.as_ref();
+        let created_version = server.effects.created_version.as_ref();
         let mut lost = None;
         if let Some((key, new)) = created_version {
             let cart = self.carts.get_or_insert_with(*key, Cart::default);

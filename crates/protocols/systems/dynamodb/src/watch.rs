@@ -108,7 +108,8 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
         let server = storage(node_id.index())?;
         let mut is_first = |violation: &Violation| self.reported.add(violation.invariant);
         for replica in &server.replicas {
-            let (region, group) = (server.region, replica.partition);
+            let region = server.region;
+            let group = replica.partition;
             let partition = self
                 .partitions
                 .get_or_insert_with(server.layout.global(region, group), PartitionWatch::default);

@@ -18,7 +18,8 @@ const MAX_FAULTS: usize = 4;
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let Some(first) = context.nodes::<Hosted<Site>>().first().and_then(Hosted::server) else { return };
-    let (config, sites) = (Config::of(context.settings()), first.sites);
+    let config = Config::of(context.settings());
+    let sites = first.sites;
     let (running, stopped): (Vec<u32>, Vec<u32>) = (0..sites).partition(|site| context.is_running(*site));
     reasons.extend(running.is_empty().then(|| Reason::blocking(Text::new("why-epidemics-no-site"))));
     reasons.extend(context.unanswered_client::<Site>("why-epidemics-sticky", "why-epidemics-any"));

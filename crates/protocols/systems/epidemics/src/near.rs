@@ -59,7 +59,8 @@ impl PeerSelector {
         let distance = self.cumulative.partition_point(|share| *share < distance_draw) as i64 + 1;
         // Pick a position on one of the four edges of the diamond at this distance.
         let step = i64::from(draw::below(direction_draw, 4 * distance as u32));
-        let (edge, along) = (step / distance, step % distance);
+        let edge = step / distance;
+        let along = step % distance;
         let (dx, dy) = match edge {
             0 => (distance - along, along),
             1 => (-along, distance - along),
@@ -67,7 +68,8 @@ impl PeerSelector {
             _ => (along, along - distance),
         };
         let side = i64::from(self.side);
-        let (x, y) = (i64::from(me) % side + dx, i64::from(me) / side + dy);
+        let x = i64::from(me) % side + dx;
+        let y = i64::from(me) / side + dy;
         let index = y * side + x;
         ((0..side).contains(&x) && y >= 0 && index < i64::from(self.sites)).then_some(index as u32)
     }
@@ -91,7 +93,8 @@ mod tests {
             (0..2000).map(distance_of).sum::<f64>() / 2000.0
         };
         // From the center, a uniform peer is 50 away on average. With d^-3, most peers are close.
-        let (uniform, biased) = (mean(0.0), mean(3.0));
+        let uniform = mean(0.0);
+        let biased = mean(3.0);
         assert!((48.0..52.0).contains(&uniform) && biased < 4.0, "{uniform} {biased}");
     }
 }

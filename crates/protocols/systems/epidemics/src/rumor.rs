@@ -17,7 +17,8 @@ impl Hot {
     /// Ends a cycle and returns whether the rumor stays hot. `coin` returns true with probability 1/`k`.
     pub(crate) fn end_cycle(&mut self, config: &Config, coin: impl FnOnce() -> bool) -> bool {
         let Self { had_contact, was_news, .. } = *self;
-        (self.had_contact, self.was_news) = (false, false);
+        self.had_contact = false;
+        self.was_news = false;
         match (had_contact, was_news, config.interest) {
             (false, ..) => true,
             // Several peers may pull in one cycle. The counter resets if any of them needed the rumor.

@@ -209,8 +209,8 @@ impl Site {
         else {
             return;
         };
-        let (age, active_for) =
-            (ctx.clock().saturating_sub(item.versioned.activated_at), self.config.certificate_for);
+        let age = ctx.clock().saturating_sub(item.versioned.activated_at);
+        let active_for = self.config.certificate_for;
         let kept_for = active_for.saturating_add(self.config.dormant_for);
         let me = ctx.me().0;
         let version = draw::join(item.versioned.version.time, u64::from(item.versioned.version.node));
@@ -219,7 +219,8 @@ impl Site {
         if age < active_for {
             ctx.set_timer(active_for - age, Timer::Expire(key));
         } else if is_retention_site && age < kept_for {
-            (item.dormant, item.hot) = (true, None);
+            item.dormant = true;
+            item.hot = None;
             ctx.set_timer(kept_for - age, Timer::Expire(key));
         } else if ctx.write((key, None)).is_ok() {
             self.items.items_mut().remove(&key);
@@ -230,7 +231,8 @@ impl Site {
 
     fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let op = request.operation;
-        let (version, activated_at) = (Version { time: ctx.clock(), node: ctx.me().0 }, ctx.clock());
+        let version = Version { time: ctx.clock(), node: ctx.me().0 };
+        let activated_at = ctx.clock();
         let origin = WriteOrigin::new(self.items.get(&op.key).map(|item| *item.versioned.origin), ctx);
         let versioned = match op.function {
             Function::Read => {
@@ -285,7 +287,8 @@ impl Site {
     fn record_contact(&mut self, rumors: impl Iterator<Item = (u64, Version)>, was_new: bool) {
         for (key, version) in rumors {
             if let Some(hot) = self.items.rumor(key, version) {
-                (hot.had_contact, hot.was_news) = (true, hot.was_news | was_new);
+                hot.had_contact = true;
+                hot.was_news |= was_new;
             }
         }
     }
@@ -335,7 +338,8 @@ impl Site {
 
     /// Starts a cycle: applies the stopping rule to the last one, and contacts a peer.
     fn begin_cycle(&mut self, ctx: &mut Ctx<'_, Self>) {
-        (self.is_cycle_timer_set, self.hunt_attempts) = (false, 0);
+        self.is_cycle_timer_set = false;
+        self.hunt_attempts = 0;
         let cycle = self.cycle(ctx);
         if self.items.has_hot_rumors() {
             for (key, item) in self.items.items_mut().iter_mut() {
@@ -357,7 +361,8 @@ impl Site {
     /// Counts an incoming contact, and returns whether it is within the connection limit.
     fn admit_contact(&mut self, cycle: u64) -> bool {
         if self.contact_cycle != cycle {
-            (self.contact_cycle, self.incoming_contacts) = (cycle, 0);
+            self.contact_cycle = cycle;
+            self.incoming_contacts = 0;
         }
         self.incoming_contacts += 1;
         self.config.connections == 0 || self.incoming_contacts <= self.config.connections

@@ -46,7 +46,8 @@ pub(super) fn site(site: &Site, status: &NodeStatus, detail: Detail) -> NodeView
         ("role-silent", Dot::Ring)
     };
     let mut view = NodeView::new(Body::Ring, role);
-    (view.dot, view.hue) = (dot, if site.items.is_empty() { 0 } else { HAS_DATA_HUE });
+    view.dot = dot;
+    view.hue = if site.items.is_empty() { 0 } else { HAS_DATA_HUE };
     if detail == Detail::Dot {
         return view;
     }
@@ -90,13 +91,18 @@ impl Overview for Site {
 
     fn overview(servers: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
         // Count the sites that have and spread the newest update in one pass, because there may be thousands.
-        let (mut newest, mut reached, mut spreading, mut sent) = (None, 0, 0, 0);
+        let mut newest = None;
+        let mut reached = 0;
+        let mut spreading = 0;
+        let mut sent = 0;
         for (_, site) in servers {
             sent += site.sent;
             for (key, item) in site.items.iter() {
                 let this = Some((item.versioned.version, *key));
                 if this > newest {
-                    (newest, reached, spreading) = (this, 0, 0);
+                    newest = this;
+                    reached = 0;
+                    spreading = 0;
                 }
                 if this == newest {
                     reached += 1;

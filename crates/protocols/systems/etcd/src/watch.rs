@@ -80,8 +80,8 @@ impl Watch {
             return violation_at(node_id, "same_revision", "etcd-breach-back", current.revision);
         }
         // Run both checks, because each updates its own state.
-        let (wrong_change, wrong_read_or_lease) =
-            (self.check_changes(node_id, server), self.check_reads_and_leases(node_id, server));
+        let wrong_change = self.check_changes(node_id, server);
+        let wrong_read_or_lease = self.check_reads_and_leases(node_id, server);
         wrong_change.or(wrong_read_or_lease).or_else(|| {
             let store = &server.store;
             let is_orphan = |entry: &&KeyValue| entry.lease > 0 && !store.leases.contains_key(&entry.lease);

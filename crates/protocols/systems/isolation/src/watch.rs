@@ -82,7 +82,8 @@ impl watch::Watch<Member> for Watch {
 }
 
 fn report(evidence: &Evidence, config: &Config) -> Option<Violation> {
-    let (anomaly, first) = (evidence.anomaly.as_ref()?, evidence.edges.first()?);
+    let anomaly = evidence.anomaly.as_ref()?;
+    let first = evidence.edges.first()?;
     let &(kind, invariant, message) = GUARANTEES.iter().find(|(kind, ..)| *kind == anomaly.kind)?;
     let mut cycle = evidence.name(first.from);
     for edge in &evidence.edges {

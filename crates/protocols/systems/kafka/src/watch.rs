@@ -155,12 +155,14 @@ impl Watch {
 
     /// `exactly_once`: each input record has exactly one committed result per group, in input order.
     fn exactly_once(&mut self, leader: &PartitionLeader<'_>, plan: &Plan, source: u32) -> Option<Violation> {
-        let (log, stable) = (&leader.replica.log, leader.replica.log.last_stable_offset());
+        let log = &leader.replica.log;
+        let stable = leader.replica.log.last_stable_offset();
         let CheckedResults { end: mut from, last_epoch: epoch, mut next_input } =
             self.checked_results.get(&leader.partition).copied().unwrap_or_default();
         if from > 0 && log.epoch_at(from - 1) != Some(epoch) {
             // The log has lost results that were already checked, so start over.
-            (from, next_input) = (0, None);
+            from = 0;
+            next_input = None;
         }
         if stable <= from {
             return None;
@@ -191,7 +193,8 @@ impl Watch {
         reader: &Reader,
         log: impl Fn(u32) -> Option<&'a Log>,
     ) -> [Option<Violation>; 2] {
-        let (mut uncommitted_read, mut partial_read) = (None, None);
+        let mut uncommitted_read = None;
+        let mut partial_read = None;
         for (partition, batch) in reader.latest.iter().filter(|(_, batch)| batch.transactional()) {
             let Some(partition_log) = log(*partition) else { continue };
             let text = |id| {
@@ -313,9 +316,12 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
             let Some((node, replica)) = metadata.leader.zip(replica) else { continue };
             let leader = PartitionLeader { partition: *partition, metadata, node, replica };
             let in_sync = Self::in_sync(&leader, image, up, broker);
-            let (mut reads_stay, mut once, mut exactly_once) = (None, None, None);
+            let mut reads_stay = None;
+            let mut once = None;
+            let mut exactly_once = None;
             if node == node_id.0 && *partition < updated_broker.plan.config.partitions {
-                (reads_stay, once) = (self.reads_stay(&leader), self.once(&leader));
+                reads_stay = self.reads_stay(&leader);
+                once = self.once(&leader);
             } else if let Some(source) =
                 updated_broker.plan.input_partition(*partition).filter(|_| node == node_id.0)
             {

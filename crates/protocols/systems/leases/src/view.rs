@@ -102,7 +102,9 @@ pub(super) fn store(store: &Store, status: &NodeStatus, detail: Detail) -> NodeV
 
 pub(super) fn cluster(nodes: &[(usize, &Node)], up: &[bool]) -> ClusterView {
     let mut view = ClusterView::default();
-    let (mut last_token, mut fenced, mut stale) = (0, 0, 0);
+    let mut last_token = 0;
+    let mut fenced = 0;
+    let mut stale = 0;
     for (index, node) in nodes {
         match node {
             Node::Worker(worker) => {

@@ -150,7 +150,8 @@ impl Worker {
             ctx.notable(|| Text::new("lease-holds").with("token", token));
             self.token = Some(token);
             self.holder = Some(ctx.me());
-            (self.write_count, self.document) = (0, None);
+            self.write_count = 0;
+            self.document = None;
             self.load_document(token, ctx);
         }
         self.set_expiry_timer(ctx);

@@ -101,7 +101,8 @@ impl Rule for BoundedHash {
         let start = self.ring.partition_point(|(position, _)| *position < hash);
         let (before, after) = self.ring.split_at(start);
         let clockwise = after.iter().chain(before).map(|(_, backend)| *backend);
-        let (mut skipped, mut previous) = (0, None);
+        let mut skipped = 0;
+        let mut previous = None;
         for backend in clockwise {
             // Adjacent virtual nodes of one backend count as one.
             if previous == Some(backend) {

@@ -82,7 +82,8 @@ struct LastPick {
 
 /// Whether HAProxy ranks `a` ahead of `b`.
 fn ranks_ahead(view: &View<'_>, a: u32, b: u32) -> bool {
-    let (load_a, load_b) = (u64::from(view.open(a)), u64::from(view.open(b)));
+    let load_a = u64::from(view.open(a));
+    let load_b = u64::from(view.open(b));
     if view.has_equal_weights || load_a == 0 || load_b == 0 {
         return load_a < load_b;
     }
@@ -158,7 +159,8 @@ impl Schedule {
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         if view.has_equal_weights {
             let drawn = |number| view.any(draw::keyed(request.word, number));
-            let (first, second) = (drawn(0)?, drawn(1)?);
+            let first = drawn(0)?;
+            let second = drawn(1)?;
             return Some(if view.open(second) < view.open(first) { second } else { first });
         }
         // Weights are in thousandths.

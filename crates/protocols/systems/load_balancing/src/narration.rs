@@ -10,7 +10,8 @@ pub(crate) static NARRATOR: Narrator =
     Narrator::new(narrate, decide).with_costs(&[Cost::Peak("imbalance"), Cost::Peak("ejected")]);
 
 fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
-    let (detect, recover) = (Reason::decision(Decision::Detect), Reason::decision(Decision::Recover));
+    let detect = Reason::decision(Decision::Detect);
+    let recover = Reason::decision(Decision::Recover);
     let reason = match note.id {
         "lb-check-down" => detect.adjustable("check_fall").vary("check_interval"),
         "lb-check-dead" => detect.setting("check_interval"),

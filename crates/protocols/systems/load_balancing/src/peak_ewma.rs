@@ -60,7 +60,8 @@ impl Rule for PeakEwma {
         two_choices::sample_distinct(request.word, view.ready.len() as u32, 2, &mut self.drawn);
         let first = view.ready[*self.drawn.first()? as usize];
         let second = self.drawn.get(1).map_or(first, |place| view.ready[*place as usize]);
-        let (a, b) = (self.cost(first, view), self.cost(second, view));
+        let a = self.cost(first, view);
+        let b = self.cost(second, view);
         self.last_pick = Some([(first, a), (second, b)]);
         Some(if b < a { second } else { first })
     }

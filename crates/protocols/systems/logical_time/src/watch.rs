@@ -51,7 +51,8 @@ impl Watch {
 
 impl watch::Watch<Host<Peer>> for Watch {
     fn after(&mut self, hosts: &[Host<Peer>], node: NodeId, _: &[bool]) -> Option<Violation> {
-        let (journal, mut violation) = (hosts.get(node.index())?.events(), None);
+        let journal = hosts.get(node.index())?.events();
+        let mut violation = None;
         while let Some((_, event)) = journal.get(self.events[node.index()].len()) {
             violation = violation.or(self.check(event));
         }

@@ -76,7 +76,8 @@ impl Channels {
     pub(super) fn record_contact(&mut self, from: NodeId, is_contiguous: bool, now: Nanos) -> bool {
         let Some(source) = self.sources.get_mut(&from.0) else { return true };
         if is_contiguous {
-            (source.last_contact, source.failed_attempts) = (now, 0);
+            source.last_contact = now;
+            source.failed_attempts = 0;
         }
         is_contiguous || source.failed_attempts > 0
     }
@@ -87,7 +88,8 @@ impl Channels {
         for (site, replica) in self.replicas.iter_mut() {
             while replica.sent < durable_end {
                 let after = replica.sent;
-                (replica.sent, replica.last_sent_at) = (durable_end.min(after + MAX_BATCH), now);
+                replica.sent = durable_end.min(after + MAX_BATCH);
+                replica.last_sent_at = now;
                 let changes = log.slice(after as usize, replica.sent as usize);
                 ctx.send(NodeId(*site), Envelope::Server(ReplicationMessage::Changes(after, changes.into())));
             }
@@ -104,7 +106,8 @@ impl Site {
     /// Connects to a source and requests its log from the current position.
     pub(super) fn connect(&mut self, site: u32, ctx: &mut Ctx<'_, Self>) {
         let Some(source) = self.channels.sources.get_mut(&site) else { return };
-        (source.last_contact, source.failed_attempts) = (ctx.elapsed(), source.failed_attempts + 1);
+        source.last_contact = ctx.elapsed();
+        source.failed_attempts += 1;
         let position = self.state.source_positions.get(&site).copied().unwrap_or(0);
         ctx.send(NodeId(site), Envelope::Server(ReplicationMessage::BinlogDump(position)));
     }
@@ -121,7 +124,8 @@ impl Site {
     /// Starts streaming the log to a replica from position `from`, replacing its earlier connection.
     pub(super) fn start_binlog_dump(&mut self, to: NodeId, from: u64, ctx: &mut Ctx<'_, Self>) {
         self.channels.last_connection_id += 1;
-        let (connection_id, now) = (self.channels.last_connection_id, ctx.elapsed());
+        let connection_id = self.channels.last_connection_id;
+        let now = ctx.elapsed();
         self.channels.replicas.insert(to.0, Replica { connection_id, sent: from, last_sent_at: now });
         self.channels.send(&self.state.log, self.durable_end, ctx);
         if from >= self.durable_end {
@@ -155,7 +159,8 @@ impl Site {
     /// Reconnects if a source has been silent for `replica_net_timeout`.
     pub(super) fn check_source_timeout(&mut self, site: u32, ctx: &mut Ctx<'_, Self>) {
         let Some(source) = self.channels.sources.get(&site).copied() else { return };
-        let (now, timeout) = (ctx.elapsed(), self.config.silence);
+        let now = ctx.elapsed();
+        let timeout = self.config.silence;
         if now >= source.last_contact + timeout {
             self.connect(site, ctx);
         }
@@ -165,7 +170,8 @@ impl Site {
 
     /// Sends a heartbeat to a replica whose connection has been idle for half the timeout.
     pub(super) fn send_heartbeat(&mut self, to: u32, connection_id: u64, ctx: &mut Ctx<'_, Self>) {
-        let (now, period) = (ctx.elapsed(), self.config.heartbeat_period());
+        let now = ctx.elapsed();
+        let period = self.config.heartbeat_period();
         let Some(replica) =
             self.channels.replicas.get_mut(&to).filter(|replica| replica.connection_id == connection_id)
         else {

@@ -149,7 +149,8 @@ impl<'a> Sites<'a, '_> {
 
     fn clock_skew(&self) -> Option<Reason> {
         let clocks = || self.running().map(|(node, _)| (self.context.status(node).clock, node));
-        let ((latest, _), (earliest, _)) = (clocks().max()?, clocks().min()?);
+        let (latest, _) = clocks().max()?;
+        let (earliest, _) = clocks().min()?;
         let middle = earliest.midpoint(latest);
         let ahead = clocks().filter(|(clock, _)| *clock > middle).map(|(_, node)| node);
         let behind = clocks().filter(|(clock, _)| *clock <= middle).map(|(_, node)| node);

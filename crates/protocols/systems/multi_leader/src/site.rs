@@ -194,9 +194,11 @@ impl Site {
     }
 
     fn accept_write(&mut self, request: &Request, ctx: &mut Ctx<'_, Self>) {
-        let (op, site) = (request.operation, self.me.0);
+        let op = request.operation;
+        let site = self.me.0;
         let number = self.state.applied_up_to[site as usize] + 1;
-        let (mut version_vector, mut depth) = ([0; MAX_SITES], 0);
+        let mut version_vector = [0; MAX_SITES];
+        let mut depth = 0;
         for version in self.state.items.get(&op.key).into_iter().flatten() {
             version_vector
                 .iter_mut()
@@ -205,7 +207,8 @@ impl Site {
             depth = version.depth.max(depth);
         }
         version_vector[site as usize] = number;
-        let (client, time) = (request.client, ctx.clock());
+        let client = request.client;
+        let time = ctx.clock();
         let change = Change {
             site,
             number,
@@ -216,7 +219,8 @@ impl Site {
             depth: depth + 1,
             time,
         };
-        let (rule, broken) = (self.config.conflicts, self.config.broken);
+        let rule = self.config.conflicts;
+        let broken = self.config.broken;
         let write = Write { change: Some(change), is_local: true, logged: true, from: None, rule, broken };
         self.store(write, ctx);
         self.acknowledgments.pending.insert(number, false);

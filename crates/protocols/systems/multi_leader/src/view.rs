@@ -51,7 +51,8 @@ pub(super) fn site_view(site_node: &Site, status: &NodeStatus, detail: Detail) -
         let rows = site_node.channels.sources().map(|site| PeerState { node: site, state: position(site).to_string(), hue: 0 });
         view.items.push(Item::Matrix { label: "ml-links", peers: rows.collect() });
         let describe = |version: &Change| {
-            let (value, time) = (names::format_value(version.value), version.time / MILLISECOND);
+            let value = names::format_value(version.value);
+            let time = version.time / MILLISECOND;
             format!("{value} of n{} at {time} ms", version.site + 1)
         };
         let rows = site_node.state.items.iter().map(|(key, stored)| {
@@ -99,7 +100,8 @@ impl Overview for Site {
         let conflicted = keys.values().filter(|key| key.has_conflict).count();
         let dropped: u64 = servers.iter().map(|(_, site)| site.acknowledgments.dropped).sum();
         let label = if divergent == 0 { "phrase-all-agree" } else { "phrase-sites-differ" };
-        let (divergent_keys, conflicts) = (divergent as f64, conflicted as f64);
+        let divergent_keys = divergent as f64;
+        let conflicts = conflicted as f64;
         ClusterView {
             bands: vec![LaneBand { lane: "agreement", label: localized(label, &[]), hue: if divergent == 0 { 3 } else { 2 } }],
             values: Measured { divergent_keys, conflicts, dropped: dropped as f64 }.values(),

@@ -44,8 +44,8 @@ impl Member {
 
     pub(crate) fn transcript(&self) -> &Transcript {
         match self {
-            Self::Replica(replica) => &*replica.transcript,
-            Self::Client(client) => &*client.transcript,
+            Self::Replica(replica) => &replica.transcript,
+            Self::Client(client) => &client.transcript,
         }
     }
 }

@@ -17,7 +17,8 @@ pub struct Watch {
 /// The true offset of the other clock, and a tolerance. That clock has advanced since its last event, by
 /// an amount that is known only if neither machine has restarted.
 fn true_offset(machine: &Machine, other: &Machine) -> Option<(i64, Nanos)> {
-    let (local, remote) = (machine.now, other.now);
+    let local = machine.now;
+    let remote = other.now;
     let since = local.elapsed as i64 - remote.elapsed as i64;
     let offset = remote.clock as i64 + since - local.clock as i64;
     let drift_error = 3 * u128::from(local.elapsed) * u128::from(machine.config.drift) / 1_000_000;

@@ -180,7 +180,8 @@ impl Server {
     ) {
         self.highest_tag = self.highest_tag.max(tagged.tag.time);
         open.contacted = self.pick_servers(step, self.write_quorum, ctx);
-        (open.writing, open.responders) = (Some(tagged), Vec::new());
+        open.writing = Some(tagged);
+        open.responders = Vec::new();
         let update = Update { key: open.request.operation.key, tagged, home: None };
         ctx.send_all(open.contacted.iter().copied(), &Envelope::Server(Quorum::Write(step, update)));
         self.await_quorum(step, open, ctx);
@@ -211,10 +212,12 @@ impl Server {
         let Some(open) = self.open.get_mut(&step).filter(|open| !open.responders.contains(&from)) else {
             return;
         };
-        let (is_first, previous_newest) = (open.responders.is_empty(), open.newest);
+        let is_first = open.responders.is_empty();
+        let previous_newest = open.newest;
         open.newest = previous_newest.max(tagged);
         open.progress.responses.push((from.0, tagged));
-        let (key, newest) = (open.request.operation.key, open.newest);
+        let key = open.request.operation.key;
+        let newest = open.newest;
         self.highest_tag = self.highest_tag.max(newest.map_or(0, |newest| newest.tag.time));
         if !is_first
             && previous_newest != tagged
@@ -277,7 +280,8 @@ impl Server {
     /// Contacts fallback servers in place of those that have not responded in this step (sloppy quorum).
     pub(super) fn contact_fallbacks(&mut self, step: u64, ctx: &mut Ctx<'_, Self>) {
         let replicas = self.replicas().len();
-        let (servers, timeout) = (std::sync::Arc::clone(&self.servers), self.config.patience);
+        let servers = std::sync::Arc::clone(&self.servers);
+        let timeout = self.config.patience;
         let Some(open) = self.open.get_mut(&step) else { return };
         let is_silent = |node: &&NodeId| !open.responders.contains(node);
         let count = open.contacted.iter().filter(is_silent).count();

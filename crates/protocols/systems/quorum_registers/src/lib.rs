@@ -196,7 +196,8 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 
 /// Warns if the busiest server cannot handle the workload's messages even without faults.
 fn warnings(setup: &Setup) -> Vec<Text> {
-    let (config, workload) = (Config::of(&setup.settings), &setup.workload);
+    let config = Config::of(&setup.settings);
+    let workload = &setup.workload;
     let copies = f64::from(config.copies.min(setup.nodes));
     let (r, w) = config.quorums(setup.nodes);
     let contacted = if config.ask == ContactPolicy::All { copies } else { f64::from(r.max(w)) };
@@ -224,7 +225,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         let name = format!("n{}", me.0 + 1);
         let node_config = Arc::new(Config::of(setup.settings_of(&name)));
         let mut meta = setup.meta(name, 0);
-        (meta.workers, meta.sync_time) = (1, node_config.sync.clone());
+        meta.workers = 1;
+        meta.sync_time = node_config.sync.clone();
         let is_replica = me.0 < node_config.copies;
         (meta, Server::new(node_config, Arc::clone(&servers), is_replica))
     });

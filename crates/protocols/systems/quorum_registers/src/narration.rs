@@ -46,7 +46,8 @@ impl<'a, 'b> Snapshot<'a, 'b> {
     fn new(context: &'a NarrationContext<'b>) -> Option<Self> {
         let config = Config::of(context.settings());
         let servers = context.servers::<Server>().first()?.1.servers.len() as u32;
-        let ((r, w), n) = (config.quorums(servers), config.copies.min(servers));
+        let (r, w) = config.quorums(servers);
+        let n = config.copies.min(servers);
         let clients = servers..context.core.nodes.len() as u32;
         let running_clients = clients.filter(|client| context.is_running(*client)).collect();
         Some(Self { context, config, servers, n, r, w, running_clients })
@@ -171,7 +172,8 @@ impl<'a, 'b> Snapshot<'a, 'b> {
         }
         let clocks =
             Vec::from_iter(self.coordinators().into_iter().map(|it| (self.context.status(it).clock, it)));
-        let ((latest, ahead), (earliest, behind)) = (*clocks.iter().max()?, *clocks.iter().min()?);
+        let (latest, ahead) = *clocks.iter().max()?;
+        let (earliest, behind) = *clocks.iter().min()?;
         let wait = Reason::degrading(Text::new("why-quorum-skew")).by([ahead]).with_nodes("behind", [behind]);
         (latest - earliest > NOTABLE_SKEW)
             .then(|| wait.with("skew", Arg::Time(latest - earliest)).adjustable("tags"))

@@ -163,7 +163,8 @@ impl Server {
         let hints: Vec<(u64, NodeId)> = self.copies.hints.keys().copied().collect();
         for (key, home) in hints {
             let Some(tagged) = self.copies.versions.get(&key).copied() else { continue };
-            let (step, update) = (self.next_step_id(ctx), Update { key, tagged, home: None });
+            let step = self.next_step_id(ctx);
+            let update = Update { key, tagged, home: None };
             self.handoffs.insert(step, (update, home));
             ctx.send(home, Envelope::Server(Quorum::Write(step, update)));
             self.schedule_handoff(ctx);
@@ -207,7 +208,8 @@ impl Node for Server {
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Quorum>, ctx: &mut Ctx<'_, Self>) {
-        (self.just_begun, self.just_completed) = (None, None);
+        self.just_begun = None;
+        self.just_completed = None;
         self.disk.retry(ctx);
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.begin(request, ctx),
@@ -223,7 +225,8 @@ impl Node for Server {
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
-        (self.just_begun, self.just_completed) = (None, None);
+        self.just_begun = None;
+        self.just_completed = None;
         self.disk.retry(ctx);
         match timer {
             Timer::StepTimeout(step) => self.contact_fallbacks(step, ctx),

@@ -31,7 +31,8 @@ pub(crate) fn hue(tagged: &TaggedValue) -> u32 {
 }
 
 fn operation_row(open: &PendingOperation, server: &Server) -> TableRow {
-    let (r, w) = (server.read_quorum, server.write_quorum);
+    let r = server.read_quorum;
+    let w = server.write_quorum;
     let key = names::format_key(open.request.operation.key);
     match open.writing {
         Some(tagged) => TableRow { name: format!("{key} = {}", names::format_value(tagged.value)), value: localized("phrase-write-acks", &[("received", &open.responders.len()), ("needed", &w)]), hue: hue(&tagged) },
@@ -108,10 +109,13 @@ impl Overview for Server {
     }
 
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
-        let (mut checked, mut missed, mut hints) = (0, 0, 0);
+        let mut checked = 0;
+        let mut missed = 0;
+        let mut hints = 0;
         let mut newest: Map<u64, Tag> = Map::new();
         for (_, node) in nodes {
-            (checked, missed) = (checked + node.checked_reads, missed + node.missed_writes);
+            checked += node.checked_reads;
+            missed += node.missed_writes;
             hints += node.copies.hints.len();
             for (key, tagged) in node.copies.versions.iter() {
                 let tag = newest.get_or_insert_with(*key, || tagged.tag);

@@ -83,7 +83,8 @@ impl Watch {
     fn check_effects(&mut self, broker: &Broker) -> Vec<Violation> {
         let violation =
             |invariant, id, message_id| violation_for(invariant, id, broker.me as usize, message_id);
-        let (mut violations, mut minor_violations) = (Vec::new(), Vec::new());
+        let mut violations = Vec::new();
+        let mut minor_violations = Vec::new();
         for (queue, effect) in &broker.effects {
             match effect {
                 Effect::Enqueued(letter) if *queue == DEAD => {

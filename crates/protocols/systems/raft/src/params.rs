@@ -112,7 +112,8 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
 }
 
 pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
-    let (config, timeout) = (Config::of(&setup.settings), setup.workload.timeout);
+    let config = Config::of(&setup.settings);
+    let timeout = setup.workload.timeout;
     let mut warnings = timing_warnings(config.heartbeat, config.election_min, config.election_max);
     if timeout > 0 && config.batch >= timeout {
         let text = Text::new("raft-warning-batch").with("batch", Arg::Time(config.batch));

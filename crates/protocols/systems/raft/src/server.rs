@@ -107,7 +107,9 @@ impl Server {
             if self.config.broken == PlantedBug::SnapshotWithoutSessions {
                 state.clear_sessions();
             }
-            let (index, digest, bytes) = (self.applied, state.digest(), state.bytes());
+            let index = self.applied;
+            let digest = state.digest();
+            let bytes = state.bytes();
             with_raft_ctx(ctx, |ctx| self.replica.compact(index, digest, bytes, Arc::new(state), ctx));
         }
         if self.replica.role != Role::Leader {

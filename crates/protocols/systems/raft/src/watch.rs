@@ -134,7 +134,8 @@ impl Watch {
             return None;
         }
         if self.committed_members == Members::default() {
-            (self.committed_members, self.committed_members_index) = (replica.members, 0);
+            self.committed_members = replica.members;
+            self.committed_members_index = 0;
         }
         let before = self.servers[node].without_terms();
         self.record_state(node, server, &before);
@@ -197,7 +198,9 @@ for index in first_changed.max(log.base_index() + 1)..=log.last_index() {
 
     /// Election safety, leader append-only and leader completeness.
     fn check_leadership(&mut self, replica: &Replica, before: &ServerState) -> Option<Violation> {
-        let (me, term, log) = (replica.me(), replica.term, &replica.log);
+        let me = replica.me();
+        let term = replica.term;
+        let log = &replica.log;
         if replica.role != Role::Leader {
             return None;
         }
@@ -236,7 +239,8 @@ for index in first_changed.max(log.base_index() + 1)..=log.last_index() {
             if let Payload::Members(members) = entry.payload
                 && index > self.committed_members_index
             {
-                (self.committed_members, self.committed_members_index) = (members, index);
+                self.committed_members = members;
+                self.committed_members_index = index;
                 self.changes += 1;
             }
             match self.committed.get(index as usize - 1) {
@@ -365,7 +369,8 @@ for index in first_changed.max(log.base_index() + 1)..=log.last_index() {
         for (position, a) in deciding.iter().enumerate() {
             for b in &deciding[position + 1..] {
                 if !self.servers[*a].members.quorums_intersect(&self.servers[*b].members) {
-                    let (a, b) = (NodeId(*a as u32), NodeId(*b as u32));
+                    let a = NodeId(*a as u32);
+                    let b = NodeId(*b as u32);
                     let text = Text::new("breach-configurations").with("a", a).with("b", b);
                     return Some(violation("configurations_intersect", &[a, b], text));
                 }

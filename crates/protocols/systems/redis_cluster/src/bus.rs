@@ -57,7 +57,8 @@ impl Server {
         let now = ctx.elapsed();
         let message = Redis::Ping(self.header(), self.build_gossip(to, ctx));
         if let Some(peer) = self.peers.get_mut(&to) {
-            (peer.has_link, peer.last_ping) = (true, now);
+            peer.has_link = true;
+            peer.last_ping = now;
             peer.ping_sent.get_or_insert(now);
         }
         self.send_on_bus(to, message, ctx);
@@ -85,7 +86,8 @@ impl Server {
 
     /// Sends the pings that are due and flags unresponsive nodes as PFAIL. Returns true if it flagged one.
     pub(super) fn check_peers(&mut self, ctx: &mut ServerCtx<'_>) -> bool {
-        let (now, timeout) = (ctx.elapsed(), self.plan.config.timeout);
+        let now = ctx.elapsed();
+        let timeout = self.plan.config.timeout;
         if self.cron_count.is_multiple_of(10) {
             self.ping_random_peer(ctx);
         }
@@ -98,7 +100,8 @@ impl Server {
                 }
                 continue;
             };
-            let (ping_age, silence) = (now.saturating_sub(ping_sent), now.saturating_sub(peer.data_received));
+            let ping_age = now.saturating_sub(ping_sent);
+            let silence = now.saturating_sub(peer.data_received);
             let since_last_ping = now.saturating_sub(peer.last_ping);
             if ping_age.min(silence) > timeout && peer.state == State::Reachable {
                 peer.state = State::Suspected;
@@ -155,7 +158,8 @@ impl Server {
             }
             return;
         };
-        (peer.data_received, peer.offset) = (now, header.offset);
+        peer.data_received = now;
+        peer.offset = header.offset;
         peer.config_epoch = peer.config_epoch.max(header.config_epoch);
         self.current_epoch = self.current_epoch.max(header.epoch);
         match message {
@@ -173,7 +177,8 @@ impl Server {
             }
             Redis::Fail(_, node) => {
                 if let Some(peer) = self.peers.get_mut(&node).filter(|peer| peer.state != State::Failed) {
-                    (peer.state, peer.failed_at) = (State::Failed, now);
+                    peer.state = State::Failed;
+                    peer.failed_at = now;
                     self.update_cluster_state(ctx);
                 }
             }
@@ -183,7 +188,8 @@ impl Server {
                 let Some(peer) = self.peers.get_mut(&node).filter(|peer| peer.config_epoch < epoch) else {
                     return;
                 };
-                (peer.master, peer.config_epoch) = (None, epoch);
+                peer.master = None;
+                peer.config_epoch = epoch;
                 self.apply_slot_claim(node, epoch, &slots, ctx);
             }
             _ => {}
@@ -191,10 +197,12 @@ impl Server {
     }
 
     fn handle_pong(&mut self, from: u32, ctx: &mut ServerCtx<'_>) {
-        let (now, slot_count) = (ctx.elapsed(), self.slots.count(from));
+        let now = ctx.elapsed();
+        let slot_count = self.slots.count(from);
         let fail_undo_time = 2 * self.plan.config.timeout;
         let Some(peer) = self.peers.get_mut(&from) else { return };
-        (peer.pong_received, peer.ping_sent) = (now, None);
+        peer.pong_received = now;
+        peer.ping_sent = None;
         let is_recovered = match peer.state {
             State::Reachable => return,
             State::Suspected => true,
@@ -214,7 +222,8 @@ impl Server {
 
     fn process_gossip(&mut self, from: u32, gossip: &[GossipEntry], ctx: &mut ServerCtx<'_>) {
         let now = ctx.elapsed();
-        let (is_from_master, own_id) = (self.is_master(from), self.id);
+        let is_from_master = self.is_master(from);
+        let own_id = self.id;
         for entry in gossip.iter().filter(|entry| entry.node != own_id) {
             let oldest_valid = now.saturating_sub(2 * self.plan.config.timeout);
             let Some(peer) = self.peers.get_mut(&entry.node) else {
@@ -238,12 +247,15 @@ impl Server {
 
     /// Promotes a node from PFAIL to FAIL if a majority of the masters cannot reach it, and broadcasts that.
     fn fail_if_agreed(&mut self, node: u32, ctx: &mut ServerCtx<'_>) {
-        let (now, quorum, own_report) = (ctx.elapsed(), self.quorum(), usize::from(self.leads()));
+        let now = ctx.elapsed();
+        let quorum = self.quorum();
+        let own_report = usize::from(self.leads());
         let Some(peer) = self.peers.get_mut(&node) else { return };
         if peer.state != State::Suspected || peer.failure_reports.len() + own_report < quorum {
             return;
         }
-        (peer.state, peer.failed_at) = (State::Failed, now);
+        peer.state = State::Failed;
+        peer.failed_at = now;
         ctx.notable(|| Text::new("redis-fails").with("peer", NodeId(node)));
         let fail = Redis::Fail(self.header(), node);
         for peer in self.peers.keys() {
@@ -288,14 +300,16 @@ impl Server {
                     self.slots.set(span, owner);
                 }
                 if is_same_shard && let Some(peer) = self.peers.get_mut(&master) {
-                    (peer.master, peer.config_epoch) = (None, header.config_epoch);
+                    peer.master = None;
+                    peer.config_epoch = header.config_epoch;
                 }
             }
         }
         if let Some(shard) = shard_of(self, master)
             && let Some(peer) = self.peers.get_mut(&from)
         {
-            (peer.master, peer.shard) = (Some(master), shard);
+            peer.master = Some(master);
+            peer.shard = shard;
         }
     }
 
@@ -303,7 +317,9 @@ impl Server {
     /// config epoch.
     fn apply_slot_claim(&mut self, from: u32, epoch: u64, slots: &[Span], ctx: &mut ServerCtx<'_>) {
         let shard_master = self.shard_master();
-        let (mut changed, mut has_taken_from_shard, mut lost_slots) = (false, false, Vec::new());
+        let mut changed = false;
+        let mut has_taken_from_shard = false;
+        let mut lost_slots = Vec::new();
         for (part, owner) in slots.iter().flat_map(|span| self.slots.runs_in(*span)).collect::<Vec<_>>() {
             if owner == Some(from) || owner.is_some_and(|owner| self.config_epoch(owner) >= epoch) {
                 continue;
@@ -345,8 +361,10 @@ impl Server {
         let was_master = self.leads();
         self.myself.shard = self.node(master).map_or(master, |peer| peer.shard);
         self.myself.master = Some(master);
-        (self.migrating, self.importing) = (super::Slots::none(), super::Slots::none());
-        (self.candidacy, self.forced_failover_deadline) = (None, 0);
+        self.migrating = super::Slots::none();
+        self.importing = super::Slots::none();
+        self.candidacy = None;
+        self.forced_failover_deadline = 0;
         self.data.disconnect(ctx.elapsed());
         self.data.replicas.clear();
         if was_master {

@@ -89,7 +89,8 @@ impl Server {
 
     /// Whether `cluster-replica-validity-factor` rules out an automatic failover.
     fn is_data_too_old(&self, now: Nanos) -> bool {
-        let (timeout, validity) = (self.plan.config.timeout, u64::from(self.plan.config.validity));
+        let timeout = self.plan.config.timeout;
+        let validity = u64::from(self.plan.config.validity);
         let age = now.saturating_sub(self.data.last_contact);
         let age = if age > timeout { age - timeout } else { age };
         validity > 0
@@ -110,7 +111,8 @@ impl Server {
             epoch: None,
             votes: 0,
         });
-        (self.forced_failover_deadline, self.too_stale) = (now + MANUAL_TIMEOUT, false);
+        self.forced_failover_deadline = now + MANUAL_TIMEOUT;
+        self.too_stale = false;
         true
     }
 
@@ -120,7 +122,8 @@ impl Server {
         let was_too_stale = self.too_stale;
         self.too_stale = false;
         let Some(master) = self.failed_master() else { return };
-        let (now, timeout) = (ctx.elapsed(), self.plan.config.timeout);
+        let now = ctx.elapsed();
+        let timeout = self.plan.config.timeout;
         self.too_stale = now >= self.forced_failover_deadline && self.is_data_too_old(now);
         if self.too_stale {
             if !was_too_stale {
@@ -232,7 +235,8 @@ impl Server {
     /// Takes over the master's slots after winning the election (`clusterFailoverReplaceYourMaster`).
     fn replace_master(&mut self, master: u32, epoch: u64, ctx: &mut ServerCtx<'_>) {
         self.myself.config_epoch = self.myself.config_epoch.max(epoch);
-        (self.myself.master, self.candidacy) = (None, None);
+        self.myself.master = None;
+        self.candidacy = None;
         for span in self.slots.of(master) {
             self.slots.set(span, Some(self.id));
         }

@@ -20,7 +20,8 @@ impl Server {
 
     /// Updates `lacks_replicas`, and returns whether this server accepts write commands.
     pub(super) fn check_good_replicas(&mut self, ctx: &mut ServerCtx<'_>) -> bool {
-        let (good, needed) = (self.good_replicas(ctx.elapsed()), self.plan.config.required_replicas());
+        let good = self.good_replicas(ctx.elapsed());
+        let needed = self.plan.config.required_replicas();
         let lacks_replicas = self.leads() && good < needed;
         if std::mem::replace(&mut self.lacks_replicas, lacks_replicas) != lacks_replicas && self.leads() {
             let text = if lacks_replicas {

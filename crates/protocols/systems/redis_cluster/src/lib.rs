@@ -165,7 +165,8 @@ fn key_name(key: u64, tags: bool) -> String {
 
 /// Names a key wherever its slot is shown. The slot comes from the name that the servers store, so that is included.
 fn describe_key(key: u64, tags: bool) -> String {
-    let (name, stored_name) = (names::format_key(key), key_name(key, tags));
+    let name = names::format_key(key);
+    let stored_name = key_name(key, tags);
     if stored_name.ends_with(&name) { stored_name } else { format!("{name} ({stored_name})") }
 }
 
@@ -195,12 +196,15 @@ fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         let name = format!("n{}", server + 1);
         let plan = setup.config_of(&name, &plan, |own| Plan { config: Config::of(own), ..*plan });
         let mut meta = setup.meta(name, 0);
-        (meta.workers, meta.absent, meta.sync_time) = (1, server >= plan.first, plan.config.sync.clone());
+        meta.workers = 1;
+        meta.absent = server >= plan.first;
+        meta.sync_time = plan.config.sync.clone();
         nodes.push((meta, Server::new(plan, server)));
     }
     let targets = (0..plan.first).map(NodeId).collect();
     let mut clients = ClientConfig::new(setup.workload.clone(), targets, Route::SlotMap);
-    (clients.slot, clients.marks_asking) = (if plan.config.tags { tagged_slot } else { plain_slot }, true);
+    clients.slot = if plan.config.tags { tagged_slot } else { plain_slot };
+    clients.marks_asking = true;
     hosted_cluster(setup, nodes, clients, 1)
 }
 

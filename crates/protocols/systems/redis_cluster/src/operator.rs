@@ -76,7 +76,8 @@ fn split_into_batches(
         while slot_count > 0 && from <= span.to {
             let width = slots_per_batch.min(slot_count).min(u32::from(span.to - from) + 1);
             moves.push(SlotMove { span: Span { from, to: from + width as u16 - 1 }, source, target });
-            (from, slot_count) = (from + width as u16, slot_count - width);
+            from += width as u16;
+            slot_count -= width;
         }
     }
 }
@@ -117,7 +118,8 @@ fn plan_moves(
 
 impl Operator {
     fn send_command(&mut self, to: u32, command: impl FnOnce(u64) -> Redis, ctx: &mut ServerCtx<'_>) {
-        (self.last_command_number, self.last_server) = (self.last_command_number + 1, to);
+        self.last_command_number += 1;
+        self.last_server = to;
         ctx.send(NodeId(to), Envelope::Server(command(self.last_command_number)));
         ctx.set_timer(REPLY_TIMEOUT, Timer::CommandTimeout(self.last_command_number));
     }

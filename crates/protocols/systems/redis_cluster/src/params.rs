@@ -97,7 +97,8 @@ pub(super) fn size_limits(settings: &Settings, nodes: u32, promises: &mut [Promi
     if config.required_replicas() > config.fewest_replicas(nodes)
         && let Some(promise) = promises.iter_mut().find(|promise| promise.aspect == Aspect::Liveness)
     {
-        (promise.promised, promise.sentence) = (false, "live-too-few-replicas");
+        promise.promised = false;
+        promise.sentence = "live-too-few-replicas";
     }
 }
 

@@ -78,7 +78,9 @@ impl Dataset {
 
     /// Resets replication after a restart, with a new replication ID.
     pub(super) fn reset_replication(&mut self, id: u64) {
-        (self.replication_id, self.link, self.has_synced) = (id, Link::Down, false);
+        self.replication_id = id;
+        self.link = Link::Down;
+        self.has_synced = false;
         self.replicas.clear();
     }
 
@@ -217,10 +219,12 @@ impl Server {
             ctx.notable(|| Text::new("redis-discards").with("master", NodeId(from)).with("count", count));
         }
         self.data.items = new_items;
-        (self.data.replication_id, self.data.offset, self.data.previous_replication) =
-            (dump.id, dump.offset, (0, 0));
+        self.data.replication_id = dump.id;
+        self.data.offset = dump.offset;
+        self.data.previous_replication = (0, 0);
         self.data.backlog = Backlog::default();
-        (self.data.link, self.data.has_synced) = (Link::Up, true);
+        self.data.link = Link::Up;
+        self.data.has_synced = true;
         self.append_to_aof(Write::RewriteAof(Arc::clone(dump)), ctx);
     }
 
@@ -234,7 +238,9 @@ impl Server {
     ) {
         if self.record_master_contact(from, ctx) {
             changes.iter().for_each(|change| self.apply(change, ctx));
-            (self.data.replication_id, self.data.link, self.data.has_synced) = (id, Link::Up, true);
+            self.data.replication_id = id;
+            self.data.link = Link::Up;
+            self.data.has_synced = true;
         }
     }
 

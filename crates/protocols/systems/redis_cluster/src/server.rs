@@ -377,9 +377,11 @@ impl Node for Server {
 
     fn recall(&mut self, disk: &Disk) -> bool {
         if let Some(saved) = &disk.saved {
-            (self.current_epoch, self.last_vote_epoch) = (saved.epoch, saved.last_vote);
-            (self.slots, self.migrating, self.importing) =
-                (saved.slots.clone(), saved.migrating.clone(), saved.importing.clone());
+            self.current_epoch = saved.epoch;
+            self.last_vote_epoch = saved.last_vote;
+            self.slots = saved.slots.clone();
+            self.migrating = saved.migrating.clone();
+            self.importing = saved.importing.clone();
             self.peers.clear();
             for entry in &saved.nodes {
                 let peer = Peer::new(entry.master, entry.shard, entry.config_epoch, 0);

@@ -86,10 +86,12 @@ mod tests {
 
     #[test]
     fn run_length_encoding_matches_a_plain_array() {
-        let (mut slots, mut plain) = (Slots::none(), vec![None; usize::from(SLOTS)]);
+        let mut slots = Slots::none();
+        let mut plain = vec![None; usize::from(SLOTS)];
         for round in 0..300u64 {
             let random = netsplit_sim::draw::keyed(7, round);
-            let (a, b) = ((random % 16_384) as u16, (random >> 20) % 3000);
+            let a = (random % 16_384) as u16;
+            let b = (random >> 20) % 3000;
             let span = Span { from: a, to: (u64::from(a) + b).min(16_383) as u16 };
             let owner = (random >> 40 & 3 != 0).then_some((random >> 42) as u32 % 4);
             slots.set(span, owner);

@@ -204,7 +204,8 @@ impl Overview for Server {
             if count > 0 || !server.slots.of(*node).is_empty() {
                 view.bands.push(LaneBand { lane: "masters", label: format!("n{}", node + 1), hue: server.myself.shard + 1 });
             }
-            let (keys, requests) = (server.data.items.len() as u64, server.served);
+            let keys = server.data.items.len() as u64;
+            let requests = server.served;
             if count > 0 {
                 view.partitioning.shares.push(ServerShare { node: *node, keys, requests });
             }

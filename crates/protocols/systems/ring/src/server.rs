@@ -220,11 +220,14 @@ impl Server {
             // The winner crashed just after its election and is no longer checked, so later nodes would
             // follow it forever.
             ctx.note(|| Text::new("ring-drops").with("node", token.owner));
-            (self.is_participant, self.coordinator, self.is_election_due) = (false, None, true);
+            self.is_participant = false;
+            self.coordinator = None;
+            self.is_election_due = true;
             return;
         }
         if self.is_coordinator() {
-            let (coordinator, number) = (token.owner, token.number);
+            let coordinator = token.owner;
+            let number = token.number;
             ctx.notable(|| {
                 Text::new("ring-gives-way").with("coordinator", coordinator).with("number", number)
             });

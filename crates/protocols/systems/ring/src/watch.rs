@@ -56,7 +56,8 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         let is_stable = self.stability.check_stable(count, up, me, server.now, server.convergence_time());
         let state = &mut self.states[me];
         if server.attempt != state.attempt {
-            (state.attempt, state.attempt_event) = (server.attempt, self.event);
+            state.attempt = server.attempt;
+            state.attempt_event = self.event;
         }
         let attempt_event = state.attempt_event;
         let became_coordinator = server.is_coordinator() && !state.is_coordinator;

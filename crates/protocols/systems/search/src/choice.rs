@@ -150,7 +150,8 @@ impl ReplicaSelector {
         leaves: Range<u32>,
         is_eligible: impl Fn(u32) -> bool,
     ) -> Option<u32> {
-        let (turn, count) = (self.turns[shard as usize], leaves.len() as u32);
+        let turn = self.turns[shard as usize];
+        let count = leaves.len() as u32;
         let order = (0..count)
             .map(|offset| leaves.start + (turn % count + offset) % count)
             .filter(|leaf| is_eligible(*leaf));
@@ -221,7 +222,9 @@ mod tests {
     fn the_estimate_converges_to_the_true_quantile() {
         let distribution = Distribution::LogNormal { median: 10_000_000, sigma: 0.8 };
         for share in [0.5, 0.9, 0.95, 0.99] {
-            let (mut quantile, mut above, mut total) = (Quantile::new(share, 0.01), 0.0, 0.0);
+            let mut quantile = Quantile::new(share, 0.01);
+            let mut above = 0.0;
+            let mut total = 0.0;
             for n in 0..100_000 {
                 let sample = distribution.sample(draw::keyed(3, n));
                 // Let the estimate converge first.

@@ -48,7 +48,8 @@ pub(crate) fn index(documents: u32, shards: u32) -> Vec<Shard> {
         let shard = &mut index_shards[place(document, shards) as usize];
         shard.documents += 1;
         for (word, count) in counts.iter() {
-            let (document_frequency, count) = (document_frequencies[usize::from(*word)], f64::from(*count));
+            let document_frequency = document_frequencies[usize::from(*word)];
+            let count = f64::from(*count);
             let idf = math::ln(
                 1.0 + (f64::from(documents) - document_frequency + 0.5) / (document_frequency + 0.5),
             );
@@ -121,7 +122,8 @@ mod tests {
     #[test]
     fn hits_contain_a_query_term_and_rare_terms_score_higher() {
         let whole = &index(500, 1)[0];
-        let (frequent, rare) = (0, 31);
+        let frequent = 0;
+        let rare = 31;
         let found = whole.search(&[frequent, rare], 500);
         for hit in &found {
             let text = corpus::document_words(hit.document);

@@ -42,7 +42,8 @@ pub struct Leaf {
 
 impl Leaf {
     pub(super) fn new(plan: Arc<Plan>, shard: u32) -> Self {
-        let (queue, early_cancels) = (VecDeque::new(), VecDeque::new());
+        let queue = VecDeque::new();
+        let early_cancels = VecDeque::new();
         Self { plan, shard, queue, running: Vec::new(), early_cancels, served: 0, canceled: 0 }
     }
 

@@ -176,7 +176,8 @@ impl Plan {
 
     /// The top hits across the shards that `includes` selects.
     fn best(&self, query: u64, includes: impl Fn(u32) -> bool) -> Vec<Hit> {
-        let (terms, top) = (corpus::query_words(query), self.config.top);
+        let terms = corpus::query_words(query);
+        let top = self.config.top;
         let shards = (0..).zip(&self.shards).filter(|(shard, _)| includes(*shard));
         let hits: Vec<Hit> = shards.flat_map(|(_, shard)| shard.search(&terms, top)).collect();
         index::best(&hits, top)

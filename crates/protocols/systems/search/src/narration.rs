@@ -26,7 +26,8 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let Some(root) = context.servers::<Member>().first().and_then(|(_, member)| member.root()) else {
         return;
     };
-    let (config, clients) = (&root.plan.config, context.clients::<Member>());
+    let config = &root.plan.config;
+    let clients = context.clients::<Member>();
     let running = || clients.iter().map(|(node, _)| *node).filter(|node| context.is_running(*node));
     let is_cut_off = running().next().is_some() && !running().any(|node| context.are_connected(node, ROOT));
     if is_cut_off || !context.is_running(ROOT) {
@@ -117,7 +118,8 @@ impl<'a> Faults<'a> {
     }
 
     fn lost_wait(&self) -> Reason {
-        let (config, total) = (&self.root.plan.config, self.root.plan.shards.len() as u32);
+        let config = &self.root.plan.config;
+        let total = self.root.plan.shards.len() as u32;
         let left = total - self.lost_shards;
         let needed = (config.enough * total).div_ceil(100).max(1);
         let wait = if self.waits_for_lost && !self.has_timeout() {

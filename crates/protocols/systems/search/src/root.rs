@@ -163,7 +163,8 @@ impl Root {
                 self.stop_waiting(id, shadow, CloseReason::Lost, began);
             }
             if let Some(part) = self.shard_progress(id, shard) {
-                (part.first, part.twin) = (pick.leaf, twin);
+                part.first = pick.leaf;
+                part.twin = twin;
             }
             self.send(id, pick.leaf, false, ctx);
         }
@@ -251,7 +252,8 @@ impl Root {
             else {
                 continue;
             };
-            let (plan, leaves) = (&self.plan, self.plan.replicas(shard));
+            let plan = &self.plan;
+            let leaves = self.plan.replicas(shard);
             let is_untried = |leaf: u32| part.queried & plan.place(leaf).1 == 0;
             let twin = part.twin.filter(|twin| is_untried(*twin));
             if let Some(leaf) = twin.or_else(|| self.selector.pick_among(shard, leaves, is_untried)) {
@@ -261,7 +263,8 @@ impl Root {
     }
 
     fn handle_hits(&mut self, leaf: u32, found: Found, ctx: &mut Ctx<'_, Member>) {
-        let (now, id) = (ctx.elapsed(), found.search);
+        let now = ctx.elapsed();
+        let id = found.search;
         let (shard, _) = self.plan.place(leaf);
         let latency = now.saturating_sub(found.sent);
         if let Some(on_probation) = self.selector.record(leaf, latency, &found, self.plan.replicas(shard)) {
@@ -269,8 +272,8 @@ impl Root {
             ctx.notable(|| Text::new(text_id).with("leaf", Plan::node(leaf)));
         }
         self.stop_waiting(id, leaf, CloseReason::Answered, now);
-        let (top, counts_answers) =
-            (self.plan.config.top, self.plan.config.broken == PlantedBug::CountsResponses);
+        let top = self.plan.config.top;
+        let counts_answers = self.plan.config.broken == PlantedBug::CountsResponses;
         let Some(search) = self.searches.get_mut(&id) else { return };
         let part = &mut search.shards[shard as usize];
         // A shard counts once, even if several of its replicas respond.
@@ -318,7 +321,8 @@ impl Root {
     /// Keeps a search's final state for the scene.
     fn record_end(&mut self, id: u64, now: Nanos) {
         let Some(search) = self.searches.get(&id) else { return };
-        let (parts, latency) = (search.shards.clone(), now.saturating_sub(search.began));
+        let parts = search.shards.clone();
+        let latency = now.saturating_sub(search.began);
         *self.latest =
             Some(Finished { query: search.query(), shards: parts, latency, ended_at: now, succeeded: None });
         if self.latencies.len() == RECENT_SEARCHES {
@@ -339,7 +343,8 @@ impl Root {
     /// Returns the hits so far if enough shards have responded, and an error otherwise.
     fn answer(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
         let Some(search) = self.remove_search(id, ctx) else { return };
-        let (answered, total) = (search.answered, search.shards.len() as u32);
+        let answered = search.answered;
+        let total = search.shards.len() as u32;
         let missing: Vec<u32> = if answered == total { Vec::new() } else { search.missing().collect() };
         let has_enough = answered > 0 && answered * 100 >= self.plan.config.enough * total;
         let query = search.query();

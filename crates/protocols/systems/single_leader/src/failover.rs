@@ -42,7 +42,8 @@ impl Server {
             return self.epoch + 1;
         }
         // Each server uses its own set of epoch numbers, so two leaders never share an epoch.
-        let (server_count, own_index) = (self.peers.len() as u64 + 1, u64::from(self.me.0));
+        let server_count = self.peers.len() as u64 + 1;
+        let own_index = u64::from(self.me.0);
         self.epoch + 1 + (own_index + server_count - self.epoch % server_count) % server_count
     }
 
@@ -56,7 +57,9 @@ impl Server {
     pub(super) fn become_leader(&mut self, ctx: &mut Ctx<'_, Self>) {
         let is_classic = self.rules.is_classic;
         self.leader = Some(self.me);
-        (self.was_leader, self.waits_for_followers, self.poll) = (true, true, None);
+        self.was_leader = true;
+        self.waits_for_followers = true;
+        self.poll = None;
         self.excess_lag = None;
         self.durable = self.log.len() as u64;
         let next = self.durable + 1;
@@ -66,11 +69,13 @@ impl Server {
             ..Follower::default()
         };
         self.followers = self.peers.iter().map(|peer| (peer.0, follower)).collect();
-        let (epoch, keep) = (self.epoch, self.durable);
+        let epoch = self.epoch;
+        let keep = self.durable;
         self.save(keep, &[], AfterSync::LeaderDurable { epoch, index: keep }, ctx);
         self.send_heartbeats(ctx);
         if !is_classic {
-            (self.inherited, self.visible) = (keep, keep);
+            self.inherited = keep;
+            self.visible = keep;
             self.apply(ctx);
         }
     }
@@ -85,7 +90,9 @@ impl Server {
     }
 
     fn stop_leading(&mut self, ctx: &Ctx<'_, Self>) {
-        (self.leader, self.was_leader, self.matched) = (None, false, 0);
+        self.leader = None;
+        self.was_leader = false;
+        self.matched = 0;
         self.last_leader_contact = ctx.elapsed();
         self.followers.clear();
         self.pending_writes.clear();
@@ -208,7 +215,8 @@ impl Server {
         }
         self.epoch = answers.values().map(|other| other.epoch).fold(self.epoch, u64::max);
         if self.rules.claims_epoch {
-            (self.epoch, self.leader) = (self.next_epoch(), None);
+            self.epoch = self.next_epoch();
+            self.leader = None;
             self.start_poll(false, Round::Claim, answers.len(), ctx);
         } else {
             self.promote(ctx);
@@ -221,7 +229,8 @@ impl Server {
         if answers.values().any(|other| other.leads && other.epoch >= self.epoch) {
             return false;
         }
-        let (reachable, server_count) = (answers.len() + 1, self.peers.len() + 1);
+        let reachable = answers.len() + 1;
+        let server_count = self.peers.len() + 1;
         if !self.is_quorum(reachable) {
             ctx.note(|| {
                 Text::new("sl-too-few").with("here", reachable as u64).with("all", server_count as u64)

@@ -55,7 +55,9 @@ impl Server {
         }
         self.epoch = epoch;
         self.leader = Some(leader);
-        (self.was_leader, self.poll, self.matched) = (false, None, 0);
+        self.was_leader = false;
+        self.poll = None;
+        self.matched = 0;
         self.followers.clear();
         self.pending_writes.clear();
         self.canceled.clear();

@@ -348,7 +348,8 @@ impl Server {
     /// Falls back to asynchronous replication if a write has timed out, until the followers catch up.
     pub(super) fn fall_back(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.deadlines.timer_fired();
-        let (waiting, epoch) = (&self.pending_writes, self.epoch as u32);
+        let waiting = &self.pending_writes;
+        let epoch = self.epoch as u32;
         let due = self.deadlines.pop_due(ctx.elapsed(), |write, write_epoch| {
             write_epoch == epoch && waiting.contains_key(&write)
         });
@@ -357,7 +358,8 @@ impl Server {
             ctx.notable(|| Text::new("sl-falls-back").with("time", Arg::Time(self.rules.fallback)));
             self.acknowledge(ctx);
         }
-        let (waiting, epoch) = (&self.pending_writes, self.epoch as u32);
+        let waiting = &self.pending_writes;
+        let epoch = self.epoch as u32;
         self.deadlines.trim(|write, write_epoch| write_epoch == epoch && waiting.contains_key(&write));
         self.arm_fallback_timer(ctx);
     }

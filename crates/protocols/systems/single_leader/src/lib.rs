@@ -376,7 +376,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         let name = format!("n{}", me.0 + 1);
         let config = Config::of(setup.settings_of(&name));
         let mut meta = setup.meta(name, 0);
-        (meta.workers, meta.sync_time) = (1, config.sync.clone());
+        meta.workers = 1;
+        meta.sync_time = config.sync.clone();
         (meta, Server::new(Rules::new(&config), *me, setup.nodes))
     });
     let servers = servers.collect();

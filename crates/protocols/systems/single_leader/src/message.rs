@@ -160,7 +160,8 @@ impl Storage for Disk {
     fn apply(&mut self, write: Write) {
         match write {
             Write::Log { epoch, was_leader, keep, entries } => {
-                (self.epoch, self.was_leader) = (epoch, was_leader);
+                self.epoch = epoch;
+                self.was_leader = was_leader;
                 self.log.truncate(keep as usize);
                 self.log.extend(&entries);
             }

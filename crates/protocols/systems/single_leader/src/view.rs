@@ -38,7 +38,8 @@ measures! {
 }
 
 pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
-    let (is_leader, is_classic) = (server.leads(), server.rules.is_classic);
+    let is_leader = server.leads();
+    let is_classic = server.rules.is_classic;
     let role = match (is_leader, is_classic) {
         (true, true) => "role-primary",
         (false, true) => "role-backup",
@@ -165,7 +166,8 @@ impl Overview for Server {
         let mut versions: Map<u64, Vec<u64>> = Map::new();
         let mut seen: Map<(u64, u64), Set<u64>> = Map::new();
         for entry in newest.log.iter() {
-            let (key, value) = (entry.operation.key, entry.operation.value);
+            let key = entry.operation.key;
+            let value = entry.operation.value;
             // The upper half of a value names its client. A client's values ascend, so its set grows at the end.
             if seen.get_or_insert_with((key, value >> 32), Set::new).add(value) {
                 versions.get_or_insert_with(key, Vec::new).push(value);
@@ -209,7 +211,8 @@ fn promotion(servers: &[(usize, &Server)], up: &[bool]) -> Option<Remedy> {
         return Some(Remedy { text, action: "promote", node: Some(best.me.0) });
     }
     let best = followers.max_by_key(|server| server.log_status().rank(server.me))?;
-    let (rules, has_quorum) = (&best.rules, best.is_quorum(running().count()));
+    let rules = &best.rules;
+    let has_quorum = best.is_quorum(running().count());
     let recovers = if rules.auto_failover {
         has_quorum || rules.successor == Successor::Any
     } else {

@@ -181,7 +181,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         (meta, Member::Server(Server::new(config, *server, setup.nodes)))
     });
     // A client reads from a server in its own zone, if there is one.
-    let zone = |name: String| setup.zones.iter().find(|NodeZone { node, .. }| *node == name).map(|NodeZone { zone, .. }| *zone);
+    let zone = |name: String| setup.zones.iter().find(|zone| zone.node == name).map(|zone| zone.zone);
     let home = |client: u32| {
         let client_zone = zone(format!("c{}", client + 1));
         let local_server = servers

@@ -102,13 +102,15 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
             let mut new_values: Vec<paxos::Value> = group.log.decided[group.slot..].to_vec();
             new_values.retain(|value| group.stale.admits(value));
             group.slot = group.log.decided.len();
-            let (mut last, read_at) = (group.last_timestamp, group.read_at);
+            let mut last = group.last_timestamp;
+            let read_at = group.read_at;
             group.read_at = read_at.max(server.replicas[index].read_at);
             for value in &new_values {
                 let Some(RecordHeader { kind, client, number, attempt }) = header(value) else { continue };
                 let txn = || Txn { client: client.0, number, ..Txn::default() }.name();
                 let text = |id| Text::new(id).with("group", name()).with("txn", txn());
-                let (time, node_index) = (timestamp_of(value), node_id.index());
+                let time = timestamp_of(value);
+                let node_index = node_id.index();
                 let must_increase = matches!(kind, RecordKind::Prepare | RecordKind::Commit);
                 if must_increase && time <= last {
                     let text = text("breach-timestamps-rise")

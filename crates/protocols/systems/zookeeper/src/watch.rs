@@ -65,11 +65,13 @@ impl Watch {
     /// Primary integrity: a new primary must have delivered every transaction that was delivered in earlier
     /// epochs.
     fn check_primary_integrity(&mut self, node_id: NodeId, server: &Server) -> Option<Violation> {
-        let (new_epoch, delivered) = (server.epoch(), server.tree.zxid);
+        let new_epoch = server.epoch();
+        let delivered = server.tree.zxid;
         if new_epoch <= self.primary_epoch {
             return None;
         }
-        (self.primary_epoch, self.delivered_at_epoch_start) = (new_epoch, delivered);
+        self.primary_epoch = new_epoch;
+        self.delivered_at_epoch_start = delivered;
         let missing = self.order.iter().rev().find(|delivered| epoch(delivered.zxid) < new_epoch)?;
         (missing.zxid > delivered).then(|| primary_integrity_violation(node_id, new_epoch, missing.zxid))
     }
@@ -125,7 +127,8 @@ impl Watch {
 
     /// Returns the number of delivered transactions up to and including `zxid`.
     fn count_up_to(&self, zxid: u64) -> usize {
-        let (mut from, mut until) = (0, self.order.len());
+        let mut from = 0;
+        let mut until = self.order.len();
         while from < until {
             let middle = usize::midpoint(from, until);
             if self.order.get(middle).is_some_and(|delivered| delivered.zxid <= zxid) {
@@ -147,15 +150,19 @@ impl Watch {
             let text = Text::new("zk-breach-served").with("node", node_id);
             return Some(Violation::on_nodes("session_order", vec![node_id], text));
         }
-        let (delivered, last) = (server.tree.zxid, server.last_zxid());
+        let delivered = server.tree.zxid;
+        let last = server.last_zxid();
         let led_epoch = if server.established() { server.epoch() } else { 0 };
         let state = self.last_states.get_or_insert_with(node_id.0, ServerState::default);
         if (state.delivered, state.last, state.led_epoch) == (delivered, last, led_epoch) {
             return None;
         }
-        let (previous_delivered, previous_last, previous_epoch) =
-            (state.delivered, state.last, state.led_epoch);
-        (state.delivered, state.last, state.led_epoch) = (delivered, last, led_epoch);
+        let previous_delivered = state.delivered;
+        let previous_last = state.last;
+        let previous_epoch = state.led_epoch;
+        state.delivered = delivered;
+        state.last = last;
+        state.led_epoch = led_epoch;
         // A snapshot from the leader counts as delivered in full, and a restarted server resumes from its own
         // snapshot.
         let mut before = previous_delivered.max(server.snapshot.zxid);

@@ -60,7 +60,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, bars: &[Bar], area: Rect) {
         }
         rows.push(Row { bar, area, room, min_widths });
     }
-    let longest = bars.iter().flat_map(|bar| &bar.segments).map(|BarSegment { length, .. }| *length).max().unwrap_or(0);
+    let longest = bars.iter().flat_map(|bar| &bar.segments).map(|segment| segment.length).max().unwrap_or(0);
     let (mut scale, mut step) = (0.0, area.width / longest.max(1) as f64);
     for _ in 0..SEARCH_STEPS {
         step /= 2.0;

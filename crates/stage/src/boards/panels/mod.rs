@@ -74,7 +74,7 @@ fn draw_names<'a>(
     if capacity == 0 {
         return Vec::new();
     }
-    let is_faded = |row: &Bar| row.segments.last().is_some_and(|BarSegment { chip, .. }| chip.fill == Fill::Faded);
+    let is_faded = |row: &Bar| row.segments.last().is_some_and(|segment| segment.chip.fill == Fill::Faded);
     let is_important =
         |index: usize| headers::is_subject(painter, &rows[index].header) || !is_faded(&rows[index]);
     let has_overflow = rows.len() > capacity && capacity > 1;

@@ -229,7 +229,7 @@ impl Log<'_> {
 
     fn draw_indices(&self, painter: &mut Painter<'_>, strip: Rect) {
         self.draw_caption(painter, strip, &self.tracks.axis);
-        let name = |position: u64| match self.tracks.ticks.iter().find(|AxisTick { position: at, .. }| *at == position) {
+        let name = |position: u64| match self.tracks.ticks.iter().find(|tick| tick.position == position) {
             Some(AxisTick { label, .. }) => Some(label.clone()),
             None => self.tracks.ticks.is_empty().then(|| count(position + 1)),
         };

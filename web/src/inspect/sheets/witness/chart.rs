@@ -277,7 +277,7 @@ fn value_gap(layout: &ChartLayout, violating_bar: &PlacedBar, top: f64) -> El {
     let left = violating_bar.x;
     let width = layout.right - left;
     let value_changes = &layout.context.value_changes;
-    let last_change = value_changes.iter().rev().find(|ValueChange { time, .. }| *time <= operation.from);
+    let last_change = value_changes.iter().rev().find(|change| change.time <= operation.from);
     let stored_value = last_change.map_or("", |ValueChange { value, .. }| value);
     let args = [
         ("held", stored_value.to_owned()),

@@ -25,7 +25,8 @@ pub(super) fn parts(subject: &Subject) -> Vec<[String; 4]> {
 
 /// Also gives the number of nodes that a diagnosis counts, if other roles such as Kafka's controllers add to it.
 fn describe_instances(subject: &Subject, part: &Part) -> Option<String> {
-    let (count, nodes) = (subject.instances(part)?, subject.nodes.expand(&part.name).len());
+    let count = subject.instances(part)?;
+    let nodes = subject.nodes.expand(&part.name).len();
     // A service's further nodes are its cluster's, or wait for its autoscaler.
     if nodes <= count as usize || is_any(part, &[Category::Service]) {
         return Some(count.to_string());

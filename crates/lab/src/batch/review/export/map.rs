@@ -80,7 +80,8 @@ impl Map {
     /// Returns the column of each *slot*, and the slots of each connection. The cards are the first slots. A connection
     /// gets a further one in each column that it crosses, so that it passes between the cards.
     fn routes(&self) -> (Vec<usize>, Vec<Vec<usize>>) {
-        let (mut columns, mut routes) = (self.columns.clone(), Vec::new());
+        let mut columns = self.columns.clone();
+        let mut routes = Vec::new();
         for &(from, to) in &self.connections {
             let first_new = columns.len();
             columns.extend(self.columns[from] + 1..self.columns[to]);
@@ -97,7 +98,8 @@ impl Map {
             |column: usize| slots_in(column).map(|slot| height_of(&slot) + ROW_GAP).sum::<f64>();
         let count = columns.iter().max().map_or(0, |last| last + 1);
         let height = (0..count).map(column_height).fold(0.0, f64::max) + ROW_GAP;
-        let (mut places, mut x) = (vec![rect(0.0, 0.0, 0.0, 0.0); columns.len()], 1.0);
+        let mut places = vec![rect(0.0, 0.0, 0.0, 0.0); columns.len()];
+        let mut x = 1.0;
         for column in 0..count {
             let mut slots: Vec<usize> = slots_in(column).collect();
             small::sort_by_key(&mut slots, |slot| {
@@ -126,7 +128,8 @@ fn draw_arrow(drawing: &mut Drawing, areas: &[Rect]) {
     let sides = |area: &Rect| [area.x, area.right()].map(|x| point(x, area.center().y));
     let points: Vec<Point> = areas.iter().flat_map(sides).collect();
     let path = &points[1..points.len() - 1];
-    let (tip, direction) = (path[path.len() - 1], path[path.len() - 2].direction(path[path.len() - 1]));
+    let tip = path[path.len() - 1];
+    let direction = path[path.len() - 2].direction(path[path.len() - 1]);
     let [left, right] = [-3.5, 3.5].map(|across| tip.step(direction, -ARROW_LENGTH, across));
     drawing.lines(vec![path.to_vec()], Color::STRONG_LINE.stroke(1.2));
     drawing.polygons(vec![vec![tip, left, right]], Color::STRONG_LINE.into());

@@ -178,7 +178,9 @@ fn rate<'a>(load: Option<f64>) -> Inline<'a> {
 
 fn load_row(point: &LoadPoint) -> Vec<Inline<'_>> {
     let spread = |spread: Spread, format: fn(f64) -> String| {
-        let (median, min, max) = (format(spread.median), number(spread.min), number(spread.max));
+        let median = format(spread.median);
+        let min = number(spread.min);
+        let max = number(spread.max);
         plain(&if min == max { median } else { format!("{median} ({min}–{max})") })
     };
     vec![
@@ -196,7 +198,8 @@ fn saturation_row(row: &Saturation) -> Vec<Inline<'_>> {
 }
 
 fn size_row(size: &ServiceSize) -> Vec<Inline<'_>> {
-    let (with_spare, without) = (Inline::from(&size.change_with_spare), plain(&size.instances.to_string()));
+    let with_spare = Inline::from(&size.change_with_spare);
+    let without = plain(&size.instances.to_string());
     vec![plain(&size.label), with_spare, without, plain(&size.usage)]
 }
 

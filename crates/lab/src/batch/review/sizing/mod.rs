@@ -40,7 +40,8 @@ pub(super) fn find(
     lookup: &mut Lookup<'_>,
 ) -> Sizing {
     let target = options.target_load.map_or(Load(2 * subject.load.0), Load::new);
-    let (target_load, max_utilization) = (target.per_second(), options.max_utilization);
+    let target_load = target.per_second();
+    let max_utilization = options.max_utilization;
     let sizing = if subject.services.is_empty() {
         without_sizes("review-sizing-no-services", Unconfirmed::default())
     } else {
@@ -148,7 +149,8 @@ fn size_standbys(normal: &mut Search<'_>, today: &[Usage], lookup: &mut Lookup<'
                 for (index, usage) in usages.into_iter().enumerate().filter(|(index, _)| is_standby(*index)) {
                     standbys.usages[index] = Some(usage);
                 }
-                (normal.floors, normal.grown) = (counts, search.grown);
+                normal.floors = counts;
+                normal.grown = search.grown;
             }
             Err(last) => standbys.failures.push((subject.label(&takeover.region), last.why)),
         }
@@ -219,7 +221,8 @@ fn service_size(
 ) -> ServiceSize {
     let setting = if usage.store.is_some() { "pool_size" } else { &usage.resource };
     let each = subject.design.part(&service.name).map_or(0.0, |part| number_setting(part, setting));
-    let (total, utilization) = (each * f64::from(usage.instances), usage.mean.get());
+    let total = each * f64::from(usage.instances);
+    let utilization = usage.mean.get();
     let scale = if total * utilization < 10.0 { 10.0 } else { 1.0 };
     let instances_with_spare = instances + u32::from(reason != Some(KEEPS_SIZE));
     let args = [

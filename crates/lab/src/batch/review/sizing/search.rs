@@ -63,7 +63,9 @@ impl Search<'_> {
         takeover: Option<usize>,
         lookup: &mut Lookup<'a>,
     ) -> Option<Result<Confirmed<'a>, Unconfirmed>> {
-        let (mut best, mut best_total, mut last) = (None, u32::MAX, Unconfirmed::default());
+        let mut best = None;
+        let mut best_total = u32::MAX;
+        let mut last = Unconfirmed::default();
         for _ in 0..MAX_CANDIDATES {
             let total = self.counts.iter().sum();
             if total >= best_total {

@@ -141,7 +141,8 @@ impl Shrinker {
                     if pass.is_stuck(&self.best.scenario)
                         && let Some((case, witness)) = self.unscripted.take()
                     {
-                        (self.best, self.witness) = (case, witness);
+                        self.best = case;
+                        self.witness = witness;
                     }
                     self.tasks.extend(pass.plan(&self.best.scenario, &self.witness).into_iter().rev());
                 }

@@ -119,7 +119,8 @@ fn find_ignored(scenario: &Scenario) -> Vec<String> {
 
 /// Returns the id of a warning if a step never runs, or if nothing uses its result.
 fn idle_step(place: Place<'_>, tree: &[(StepPath, &Step)], path: &StepPath) -> Option<&'static str> {
-    let (part, step) = (place.part, place.part.step(path)?);
+    let part = place.part;
+    let step = place.part.step(path)?;
     let is_write = path.endpoint.and_then(|index| is_write_endpoint(&part.endpoints[index].name));
     let mut earlier = tree.iter().filter(|(at, _)| part.is_result_visible(at, path)).map(|(_, step)| *step);
     let has = |step: &Step, id: &str, value: &str| step.params.get(id).is_some_and(|other| other == value);

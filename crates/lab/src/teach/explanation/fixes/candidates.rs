@@ -167,14 +167,16 @@ struct Guarantee<'a> {
 
 impl<'a> Guarantee<'a> {
     fn new(run: &'a Experiment, id: &'a str) -> Self {
-        let (instance, id) = (owner(run, id), own_id(id));
+        let instance = owner(run, id);
+        let id = own_id(id);
         let algorithm = instance.algorithm();
         let id = algorithm.invariants.iter().find(|tie| tie.id == id).map_or(id, |tie| tie.promise);
         Self { instance, id, promises: (algorithm.promises)(instance.settings()) }
     }
 
     fn promises_with(&self, changes: &Params) -> Vec<Promise> {
-        let (algorithm, mut settings) = (self.instance.algorithm(), self.instance.settings().clone());
+        let algorithm = self.instance.algorithm();
+        let mut settings = self.instance.settings().clone();
         for param in algorithm.params {
             let Some(value) = changes.get(&self.instance.qualify(param.id)) else { continue };
             let layer = Params::from_iter([(param.id.to_owned(), value.clone())]);

@@ -123,7 +123,8 @@ impl FixSearch {
         incident: Option<&Incident>,
         deciding: Option<RunReason>,
     ) -> Option<Self> {
-        let (harm, until) = (case.harm.clone()?, case.assessment.until());
+        let harm = case.harm.clone()?;
+        let until = case.assessment.until();
         case.run.seek(until);
         // A change needs time to act, and may only delay a violation.
         let is_open = harm.is_ongoing || harm.is_about_data();
@@ -200,7 +201,9 @@ impl FixSearch {
     }
 
     fn offer(&self, case: &Case, candidate: Candidate, replay: &Replay, bar: Bar) -> Offer {
-        let (harm, params, run) = (&self.judge.harm, &candidate.params, &replay.experience.run);
+        let harm = &self.judge.harm;
+        let params = &candidate.params;
+        let run = &replay.experience.run;
         let rows = paired_rows(&case.assessment, &replay.account.figures, &case.assessment.account.figures);
         let gain = rows
             .iter()
@@ -303,8 +306,8 @@ impl FixSearch {
         let remedy = case.run.checks().remedy().map(|remedy| remedy.sentence).unwrap_or_default();
         let result = match self.fixes.first() {
             Some(Offer { what_if, prevention, .. }) => {
-                (explanation.fix, explanation.fix_label) =
-                    (Some(what_if.params.clone()), what_if.label.clone());
+                explanation.fix = Some(what_if.params.clone());
+                explanation.fix_label = what_if.label.clone();
                 prevention.clone()
             }
             None => {

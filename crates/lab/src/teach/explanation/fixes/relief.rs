@@ -46,7 +46,8 @@ fn end_of_faults(case: &mut Case, judge: &Judge) -> Option<String> {
     faults.retain(|it| it.can_heal() && !it.no_effect && it.from < harm.to_ns && end(it) < it.to);
     faults.retain(|it| harm.is_ongoing || it.to <= harm.to_ns);
     let faults = &faults[faults.len().saturating_sub(MAX_FAULTS)..];
-    let (whole, mut halves) = (case.scenario(), Vec::new());
+    let whole = case.scenario();
+    let mut halves = Vec::new();
     let with_early_end = |faults: &[FaultBlock]| {
         let mut scenario: Scenario = whole.clone();
         for fault in faults {
@@ -55,7 +56,8 @@ fn end_of_faults(case: &mut Case, judge: &Judge) -> Option<String> {
         scenario.faults.retain(|fault| fault.at.0 <= case.until);
         Some(scenario)
     };
-    let (each, all) = (Vec::from_iter(faults.chunks(1).map(with_early_end)), with_early_end(faults)?);
+    let each = Vec::from_iter(faults.chunks(1).map(with_early_end));
+    let all = with_early_end(faults)?;
     for (fault, scenario) in faults.iter().zip(each) {
         halves.extend(judge.halves(case, &scenario?).then_some(fault));
     }

@@ -120,7 +120,9 @@ impl Judge {
 
     /// Measures an outage, failures or slowness.
     fn measure_impact(&self, account: &Account) -> u64 {
-        let (harm, figures, usual) = (&self.harm, &account.figures, self.standard.usual.as_ref());
+        let harm = &self.harm;
+        let figures = &account.figures;
+        let usual = self.standard.usual.as_ref();
         let of_kind = account.harms.iter().find(|it| it.kind == harm.kind).map_or(0, |it| it.amount);
         let usual_work = usual.and_then(|usual| usual.work.as_ref());
         match (harm.kind, &figures.work) {
@@ -153,7 +155,8 @@ impl Judge {
         let mut experience =
             Experience::open(scenario, case.assessment.actual.events() * MAX_EVENT_RATIO + EXTRA_EVENTS)?;
         case.replays += 1;
-        let (from, mut is_within) = (self.standard.from.min(self.until), true);
+        let from = self.standard.from.min(self.until);
+        let mut is_within = true;
         // Only what clients have suffered cannot be made up for later.
         let only_grows = self.harm.promise.is_none() && self.harm.operations != Operations::Work;
         for checkpoint in (1..=CHECKPOINTS).filter(|it| only_grows || *it == CHECKPOINTS) {
@@ -178,7 +181,8 @@ impl Judge {
         let Some(replay) = self.replay(case, scenario, lowest.limit(self.amount)) else {
             return Verdict::Useless;
         };
-        let (original, changed) = (&case.assessment.actual, &replay.experience);
+        let original = &case.assessment.actual;
+        let changed = &replay.experience;
         // A fault that names the leader's node would miss the leader if that is now another node.
         let is_same_fault = scenario.faults.iter().all(|fault| {
             let leader =
@@ -226,7 +230,9 @@ impl Judge {
 }
 
     fn find_references(&self, case: &mut Case) -> Vec<Reference> {
-        let (scenario, mut typical, mut others) = (case.assessment.scenario.clone(), Vec::new(), Vec::new());
+        let scenario = case.assessment.scenario.clone();
+        let mut typical = Vec::new();
+        let mut others = Vec::new();
         for seed in other_seeds(&scenario).take(MAX_SEEDS) {
             if typical.len() < CONFIRMING_SEEDS
                 && let Some(experience) = self.simulate(case, &Scenario { seed: seed.clone(), ..scenario.clone() }, None) {
@@ -241,7 +247,8 @@ let amount = self.measure(&experience, &account);
 
     /// Whether a changed run pays for the fix with a worse harm, or with not working.
     fn is_worse(&self, changed: &Account, original: &Account) -> bool {
-        let (new, old) = (&changed.figures, &original.figures);
+        let new = &changed.figures;
+        let old = &original.figures;
         let has_grown = |harm: &Harm| {
             let before =
                 original.harms.iter().find(|it| (it.kind, &it.promise) == (harm.kind, &harm.promise));

@@ -38,8 +38,9 @@ pub(super) fn describe_changes(
         });
         let mut name = setting_name(run, &setting.id);
         if setting.id == Variation::ALGORITHM {
-            (name.name, name.label, name.is_product_name) =
-                (setting.label.clone(), setting.label.clone(), false);
+            name.name = setting.label.clone();
+            name.label = setting.label.clone();
+            name.is_product_name = false;
         }
         SettingChange { setting: name, from, to }
     };

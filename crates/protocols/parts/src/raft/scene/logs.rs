@@ -47,7 +47,8 @@ struct NamedWrite {
 impl NamedWrite {
     fn of(entry: &Entry) -> Option<Self> {
         let Payload::Command(command) = entry.payload else { return None };
-        let (key, value) = (command.operation.key, command.operation.value);
+        let key = command.operation.key;
+        let value = command.operation.value;
         (command.operation.function == Function::Write && is_name(key)).then_some(Self { key, value })
     }
 
@@ -146,10 +147,12 @@ impl LogRow<'_> {
     }
 
     fn track(&self, commit: u64, singled_out: &[u64]) -> Track {
-        let (replica, log) = (self.replica, &self.replica.log);
+        let replica = self.replica;
+        let log = &self.replica.log;
         let header = Header::node(self.node).note(text!("scene-raft-term", term = replica.term));
         let mut track = Track::new(header);
-        let (base, base_term) = (log.base_index(), log.term_at(log.base_index()));
+        let base = log.base_index();
+        let base_term = log.term_at(log.base_index());
         let snapshot = Span::bar(0, base).id("snapshot").hue(base_term as u32).fill(Fill::Tinted);
         // A snapshot records only its last term.
         let term = if base_term == 1 { text!("scene-raft-term", term = 1) } else { String::new() };
@@ -252,7 +255,8 @@ impl<'a> RaftScene<'a> {
     fn row_note(&self, row: &LogRow<'_>) -> Note {
         let replica = row.replica;
         let is_unheard = |leader: &Replica| {
-            let (leader, me) = (self.node(leader), self.node(replica));
+            let leader = self.node(leader);
+            let me = self.node(replica);
             self.context.can_reach(leader, me) && !self.context.can_reach(me, leader)
         };
         if let Some((truncation, _)) = row.truncation {
@@ -292,7 +296,8 @@ impl<'a> RaftScene<'a> {
     fn write_bracket(&self, index: u64, entry: &Entry) -> Option<Bracket> {
         let write = NamedWrite::of(entry)?;
         let holds = |replica: &&Replica| replica.log.get(index) == Some(entry);
-        let (label, total) = (write.label(), self.replicas.len());
+        let label = write.label();
+        let total = self.replicas.len();
         let note = if self.up().any(|replica| holds(&replica)) {
             let copies = self.replicas.iter().copied().filter(holds).count();
             text!("scene-raft-copies", write = label, copies = copies, total = total).into()

@@ -30,7 +30,8 @@ impl RaftScene<'_> {
 
     fn quorum_note(&self) -> Note {
         let Some(members) = self.authority().map(|replica| replica.members) else { return Note::default() };
-        let (needed, voters) = (majority(members.new), members.new.count_ones());
+        let needed = majority(members.new);
+        let voters = members.new.count_ones();
         let up = self.up().fold(0, |set, replica| set | replica.roster.bit(replica.me));
         if members.is_quorum(up) {
             text!("scene-raft-majority", needed = needed, voters = voters).into()
@@ -108,7 +109,8 @@ impl RaftScene<'_> {
 
     /// Returns the arrow from a replica's leader, or the one that carries its vote.
     fn flow(&self, replica: &Replica) -> Option<Flow> {
-        let (me, hue) = (self.node(replica), replica.term as u32);
+        let me = self.node(replica);
+        let hue = replica.term as u32;
         if let Some(candidate) = self.supported_candidate(replica) {
             return Some(
                 Flow::new(me, self.node(candidate)).id("votes").label(text!("scene-raft-vote")).hue(hue),

@@ -77,7 +77,8 @@ impl<'a> RaftScene<'a> {
     pub fn contact_counter(&self) -> Counter {
         let voters = self.authority().map_or(0, |replica| replica.members.voters());
         let in_contact = self.leader.map_or(0, |leader| self.in_contact(leader)) & voters;
-        let (part, total) = (in_contact.count_ones().into(), voters.count_ones().into());
+        let part = in_contact.count_ones().into();
+        let total = voters.count_ones().into();
         let counter = Counter::part(text!("scene-raft-in-contact"), part, total);
         if self.leader.is_some_and(|leader| self.has_quorum(leader)) {
             counter
@@ -110,7 +111,8 @@ impl<'a> RaftScene<'a> {
     /// Returns the set of `leader` and the replicas that exchange messages with it.
     fn in_contact(&self, leader: &Replica) -> u128 {
         let is_linked = |peer: &&Replica| {
-            let (from, to) = (self.node(leader), self.node(peer));
+            let from = self.node(leader);
+            let to = self.node(peer);
             let is_silent = peer.leader.is_some() && self.misses_heartbeats(peer);
             let follows = peer.role != Role::Leader && peer.term <= leader.term && !is_silent;
             follows && self.context.can_reach(from, to) && self.context.can_reach(to, from)

@@ -29,10 +29,10 @@ impl Burst {
             .rev()
             .filter(|LaneEvent { event, .. }| matches!(event, Event::Broadcast(..)))
             .take(MAX_BROADCASTS);
-        let start = diagram::burst_start(broadcasts.clone().map(|LaneEvent { time: at, .. }| *at));
+        let start = diagram::burst_start(broadcasts.clone().map(|event| event.time));
         let ids: Vec<_> =
-            broadcasts.filter(|LaneEvent { time: at, .. }| *at >= start).map(|LaneEvent { event, .. }| message_of(*event)).collect();
-        events.retain(|LaneEvent { event, .. }| ids.contains(&message_of(*event)));
+            broadcasts.filter(|event| event.time >= start).map(|event| message_of(event.event)).collect();
+        events.retain(|event| ids.contains(&message_of(event.event)));
         Self { start, ids, events }
     }
 
@@ -64,7 +64,7 @@ impl Burst {
             .events
             .iter()
             .filter(|LaneEvent { lane: node, event, .. }| *node == id.sender.index() && !matches!(event, Event::Hold(..)));
-        let mut causes = at_sender.map(|LaneEvent { event, .. }| message_of(*event)).take_while(|cause| *cause != id);
+        let mut causes = at_sender.map(|event| message_of(event.event)).take_while(|cause| *cause != id);
         causes.find(|cause| self.position(lane, *cause).is_none_or(|other| other > position))
     }
 

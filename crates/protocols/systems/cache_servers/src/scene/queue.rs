@@ -21,7 +21,8 @@ pub(super) fn add_board(
 ) {
     let queued = u64::from(context.status(shared.database.0).waiting);
     let time_per_query = (shared.config.query / u64::from(shared.config.connections)).max(1);
-    let (wait, timeout) = (queued * time_per_query, clients.map_or(0, |clients| clients.workload.timeout));
+    let wait = queued * time_per_query;
+    let timeout = clients.map_or(0, |clients| clients.workload.timeout);
     let in_time = if timeout > 0 { queued.min(timeout / time_per_query) } else { queued };
 
     let reads = Tray::new(Header::default().id("misses")).with(misses, QUERY_HUE, Fill::Solid);

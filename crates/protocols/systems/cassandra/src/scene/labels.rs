@@ -85,7 +85,7 @@ fn silent_replica(cluster: &Cluster<'_>, client: NodeId, number: u64) -> Option<
 
 /// Describes a client's latest outcome, if it is worse than the generic label would suggest.
 fn bad_outcome(cluster: &Cluster<'_>, row: &FocusRow<'_>, index: usize, client: &Client) -> Option<Note> {
-    if client.oldest_open().is_some_and(|OpenOperation { operation, .. }| is_manual(operation.number)) {
+    if client.oldest_open().is_some_and(|operation| is_manual(operation.operation.number)) {
         return None;
     }
     let (operation, outcome) = client.latest_result()?;

@@ -53,7 +53,8 @@ pub(super) fn draw(chain: &Chain<'_>, scene: &mut Scene) {
 }
 
 fn row(chain: &Chain<'_>, server: &Server, committed: u64, newest: u64) -> Track {
-    let (last, is_member) = (last_write(server), chain.position(server).is_some());
+    let last = last_write(server);
+    let is_member = chain.position(server).is_some();
     let mut row = Track::new(Header::node(server.me.0).note(chain.role(server)));
     if !is_member {
         let stale = Span::cells(0, last).fill(Fill::Faded);

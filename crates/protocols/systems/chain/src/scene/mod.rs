@@ -71,7 +71,8 @@ impl Chain<'_> {
             scene.labels.push(label.state(self.role(server)).hue(HUE).mark(Mark::None));
         }
         for pair in self.plan.members.windows(2) {
-            let (from, to) = (pair[0].node.0, pair[1].node.0);
+            let from = pair[0].node.0;
+            let to = pair[1].node.0;
             scene.flows.push(Flow::new(from, to).id(format!("from-{}", self.context.name(from))).hue(HUE));
         }
     }

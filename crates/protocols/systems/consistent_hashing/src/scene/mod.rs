@@ -119,7 +119,8 @@ fn server_state(
             if is_hot { Tone::Warning } else { Tone::Normal },
         )
     } else if followed.is_featured_on(server.ownership.me) {
-        let (key, keys) = (format_key(followed.key), key_count(server));
+        let key = format_key(followed.key);
+        let keys = key_count(server);
         followed.state(server.ownership.me, text!("scene-hash-ring-owner-of", key = key, keys = keys))
     } else {
         text!("scene-hash-ring-keys", keys = key_count(server)).into()

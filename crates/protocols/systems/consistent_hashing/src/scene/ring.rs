@@ -86,7 +86,8 @@ fn key_markers(
     followed: &FollowedKey<'_>,
     context: &SceneContext<'_>,
 ) -> Vec<Marker> {
-    let (traffic, position) = (&context.core.traffic, |key: u64| Rings::position(key) >> 32);
+    let traffic = &context.core.traffic;
+    let position = |key: u64| Rings::position(key) >> 32;
     let followed_marker = followed.marker(position(followed.key));
     if traffic.hot_permille > 0 {
         let label = text!(

@@ -67,7 +67,8 @@ pub(crate) fn scene(
             explain_or_remove_ids(&mut table);
         }
         scene.board = Some(Board::Versions(table));
-        (scene.counters, scene.legend) = (sites.counters(), sites.legend());
+        scene.counters = sites.counters();
+        scene.legend = sites.legend();
     }
     scene
 }
@@ -234,7 +235,8 @@ impl<'a> Sites<'a> {
 /// Describes a client's latest result, if it comes from an operation that is specific to these data types.
 fn describe_result(client: &Client, data: Data) -> Option<Note> {
     let (operation, Outcome::Ok(result)) = client.latest_result()? else { return None };
-    let (key, value) = (format_key(operation.key), format_value(operation.value));
+    let key = format_key(operation.key);
+    let value = format_value(operation.value);
     let text = match operation.function {
         // A counter's refusal matters, but there is no harm in removing from an empty set or text.
         Function::Remove | Function::Erase if result == Some(0) => {

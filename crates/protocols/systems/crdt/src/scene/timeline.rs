@@ -151,7 +151,8 @@ fn describe_merge(before: Option<&Object>, after: &Object, replica: &Replica) ->
             if let Some(Value::Number(sum)) = before.map(|object| object.value(kind)) { sum } else { 0 };
         return pieces::signed(sum.wrapping_sub(earlier), "+");
     }
-    let (old, new) = (pieces::of(before, replica), pieces::of(Some(after), replica));
+    let old = pieces::of(before, replica);
+    let new = pieces::of(Some(after), replica);
     if old.len().max(new.len()) > MAX_VISIBLE {
         return String::new();
     }

@@ -84,7 +84,7 @@ impl<'a> Cart<'a> {
         let open_operations = || clients.iter().filter_map(|(_, client)| client.oldest_open());
         for edit in self.edits.values().filter(|edit| edit.is_acknowledged) {
             let is_being_edited =
-                open_operations().any(|OpenOperation { operation: open, .. }| open.function != Function::Poll && open.value == edit.item);
+                open_operations().any(|operation| operation.operation.function != Function::Poll && operation.operation.value == edit.item);
             if is_being_edited {
                 continue;
             }

@@ -47,7 +47,7 @@ fn node_state(cart: &Cart<'_>, node: u32, server: &Server) -> Note {
 
 /// Describes a cart operation whose items have readable names. Other operations and failures keep the generic label.
 fn client_state(cart: &Cart<'_>, node: u32, client: &Client) -> Option<Note> {
-    if let Some(OpenOperation { operation, .. }) = client.oldest_open().filter(|OpenOperation { operation, .. }| is_manual(operation.number)) {
+    if let Some(OpenOperation { operation, .. }) = client.oldest_open().filter(|operation| is_manual(operation.operation.number)) {
         return Some(Note::new(describe_open(operation), Tone::Waiting));
     }
     let (operation, Outcome::Ok(result)) = client.latest_result()? else { return None };

@@ -55,13 +55,13 @@ fn assert_order(experiment: &Experiment, steps: &[(&str, &str)]) {
 
 fn store_fact(experiment: &Experiment, label: &str) -> String {
     let store = inspect_node(experiment, experiment.frame().nodes.len() as u32 - 1);
-    store.facts.into_iter().find(|FactFrame { label: name, .. }| name.contains(label)).expect("the store shows it").value
+    store.facts.into_iter().find(|fact| fact.label.contains(label)).expect("the store shows it").value
 }
 
 /// Returns the latest visible count for each page.
 fn latest_counts(experiment: &Experiment) -> Vec<u64> {
     let store = inspect_node(experiment, experiment.frame().nodes.len() as u32 - 1);
-    store.tables[0].rows.iter().map(|TableRowFrame { value: count, .. }| count.parse().expect("a number")).collect()
+    store.tables[0].rows.iter().map(|row| row.value.parse().expect("a number")).collect()
 }
 
 fn story_and_fix(id: &str) -> [Experiment; 2] {

@@ -71,7 +71,8 @@ impl Service<'_> {
         if self.holder().is_some_and(|(_, worker)| worker.document.is_some()) {
             return None;
         }
-        let (context, (leader, _)) = (self.context, self.leader()?);
+        let context = self.context;
+        let (leader, _) = self.leader()?;
         let late = |id, server, timeout| {
             let workers = self
                 .workers

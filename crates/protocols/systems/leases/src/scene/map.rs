@@ -38,8 +38,8 @@ pub(super) fn add_to(
     ];
     scene.labels =
         scene.control.iter().map(|node| NodeLabel::new(*node, text!("scene-leases-lock-server"))).collect();
-    let (label, state) =
-        (NodeLabel::new(store, text!("scene-leases-store")).card(true), store_state(cluster));
+    let label = NodeLabel::new(store, text!("scene-leases-store")).card(true);
+    let state = store_state(cluster);
     scene.labels.push(if state.tone == Tone::Bad { label.hue(0) } else { label }.state(state));
     for &(node, worker) in &cluster.workers {
         scene.labels.push(
@@ -108,7 +108,9 @@ fn lost_update(cluster: &Cluster<'_>, client: &Client) -> Option<Note> {
     let stale = events.versions.last().filter(|version| version.is_stale)?;
     let lost = *events.late.as_ref()?.overwritten.as_ref()?.values.get(&operation.key)?;
     let is_stale = stale.document.values.get(&operation.key) == Some(&read) && read != lost;
-    let (key, value, lost) = (format_key(operation.key), format_value(read), format_value(lost));
+    let key = format_key(operation.key);
+    let value = format_value(read);
+    let lost = format_value(lost);
     (operation.function == Function::Read && is_stale).then(|| {
         Note::new(text!("scene-leases-stale-read", key = key, value = value, lost = lost), Tone::Bad)
     })

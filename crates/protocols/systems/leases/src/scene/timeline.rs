@@ -18,7 +18,8 @@ const WINDOW_STEPS: u64 = 5;
 const MAX_KEYS: usize = 2;
 
 pub(super) fn board(cluster: &Cluster<'_>) -> Board {
-    let (now, ttl) = (cluster.context.now(), cluster.config.ttl);
+    let now = cluster.context.now();
+    let ttl = cluster.config.ttl;
     let step = (3 * ttl).max(MIN_WINDOW) / WINDOW_STEPS;
     let to = (now / step + 2).max(WINDOW_STEPS) * step;
     let mut board = Tracks::new(text!("scene-leases-title"), to - WINDOW_STEPS * step, to)
@@ -41,7 +42,8 @@ fn worker_row(cluster: &Cluster<'_>, node: u32, worker: &Worker) -> Track {
         let bar = |from, to| {
             Span::bar(from, to).id(format!("lease-{}", cluster.context.name(node))).hue(hue(grant.token))
         };
-        let (label, reached) = (text!("scene-leases-lease-with", token = grant.token), now.min(grant.until));
+        let label = text!("scene-leases-lease-with", token = grant.token);
+        let reached = now.min(grant.until);
         // The label moves into the elapsed part once that is a quarter of the lease.
         let is_young = 3 * reached.saturating_sub(grant.from) < grant.until - reached;
         let (past_label, future_label) =
@@ -83,7 +85,8 @@ fn store_row(cluster: &Cluster<'_>) -> Track {
 /// Adds a row for the request, with an arrow from the worker that sent it.
 fn add_late_request(board: &mut Tracks, cluster: &Cluster<'_>, late: &LateRequest) {
     let at = cluster.context.true_time(cluster.store.0, late.at);
-    let (point, last) = (Span::point(at).id("late-write"), board.rows.len());
+    let point = Span::point(at).id("late-write");
+    let last = board.rows.len();
     let point = match &late.overwritten {
         Some(lost) => {
             let label = text!("scene-leases-accepted", token = late.token, lost = summary(lost, 1));

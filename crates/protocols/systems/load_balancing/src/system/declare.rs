@@ -109,8 +109,8 @@ const HASHED_PARAMS: &[(&str, Value)] = &[
 pub(crate) const HASHED_START: Start = Start { params: HASHED_PARAMS, ..BASE.start };
 
 fn warnings(setup: &Setup) -> Vec<Text> {
-    let (limit, parts) =
-        (BalancerSettings::of(&setup.settings).max_open, TierSettings::of(&setup.settings).fan_out);
+    let limit = BalancerSettings::of(&setup.settings).max_open;
+    let parts = TierSettings::of(&setup.settings).fan_out;
     if limit == 0 || limit >= parts {
         return Vec::new();
     }
@@ -151,7 +151,8 @@ pub(crate) fn size_limits(settings: &Settings, backends: u32, promises: &mut [Pr
         && !promises_ejection(&BalancerSettings { outlier_errors: 0, ..balancing })
         && let Some(promise) = promises.iter_mut().find(|it| it.promised && it.id == SURVIVES_BACKEND_FAILURE)
     {
-        (promise.promised, promise.sentence) = (false, "survives-small-pool");
+        promise.promised = false;
+        promise.sentence = "survives-small-pool";
     }
 }
 

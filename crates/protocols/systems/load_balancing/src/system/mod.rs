@@ -51,8 +51,10 @@ pub fn cluster(setup: &Setup, rule: Make) -> Cluster<Hosted<Tier>> {
 /// Like [`cluster`], but if `reports_idle` is set, backends report when they are idle.
 pub fn cluster_with(setup: &Setup, rule: Make, reports_idle: bool) -> Cluster<Hosted<Tier>> {
     let settings = &setup.settings;
-    let (tiers, abandoned) = (TierSettings::of(settings), BackendSettings::of(settings).abandoned);
-    let (balancer_count, routers) = (tiers.balancers, tiers.routers);
+    let tiers = TierSettings::of(settings);
+    let abandoned = BackendSettings::of(settings).abandoned;
+    let balancer_count = tiers.balancers;
+    let routers = tiers.routers;
     let backends = setup.nodes + setup.spares;
     let balancers: Arc<[NodeId]> = (0..balancer_count).map(NodeId).collect();
     let database = (tiers.databases > 0).then_some(NodeId(balancer_count + backends + routers));
@@ -152,7 +154,8 @@ pub fn cluster_with(setup: &Setup, rule: Make, reports_idle: bool) -> Cluster<Ho
 
 fn worker(setup: &Setup, name: String, role: u8, config: BackendConfig) -> (NodeMeta, Tier) {
     let mut meta = setup.meta(name, role);
-    (meta.workers, meta.queue_limit) = (config.settings.workers, config.settings.queue_limit);
+    meta.workers = config.settings.workers;
+    meta.queue_limit = config.settings.queue_limit;
     meta.cores = if config.sharing() { config.settings.workers } else { 0 };
     meta.absent = config.registers;
     if config.database.is_some() {

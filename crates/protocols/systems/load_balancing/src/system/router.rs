@@ -109,8 +109,10 @@ impl Router {
     fn refresh_and_report(&mut self, ctx: &mut Ctx<'_, Tier>) {
         let before = self.moved;
         if self.refresh() {
-            let (live, moved) = (self.live.len() as u64, self.moved - before);
-            let (me, all) = (ctx.me(), self.config.flows.len() as u64);
+            let live = self.live.len() as u64;
+            let moved = self.moved - before;
+            let me = ctx.me();
+            let all = self.config.flows.len() as u64;
             ctx.notable(|| {
                 let text = Text::new("lb-front-changed").with("node", me).with("live", live);
                 text.with("moved", moved).with("all", all)

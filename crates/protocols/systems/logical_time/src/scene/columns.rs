@@ -33,8 +33,8 @@ LanePoint { lane: self.event.id.node.index(), position: self.at }
 pub(crate) fn place(hosts: &[Host<Peer>]) -> Vec<Placed> {
     let mut events = diagram::recent_events(hosts);
     // A message without latency arrives at the time of its send. An effect has a larger past than its cause.
-    small::sort_by_key(&mut events, |LaneEvent { event, .. }| event.clocks.vector.0.iter().copied().map(u64::from).sum());
-    small::sort_by_key(&mut events, |LaneEvent { time, .. }| *time);
+    small::sort_by_key(&mut events, |event| event.event.clocks.vector.0.iter().copied().map(u64::from).sum());
+    small::sort_by_key(&mut events, |event| event.time);
     let (mut placed, mut at) = (Vec::<Placed>::new(), LEFT + COLUMN / 2);
     for LaneEvent { time, event, .. } in events {
         let mut column = placed.iter().rev().take_while(|other| other.at == at);

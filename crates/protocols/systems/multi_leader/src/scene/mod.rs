@@ -86,7 +86,8 @@ fn lost_write_label(node: u32, client: &Client, sites: &[&Site]) -> Option<NodeL
             (lost.site, lost.client.0, lost.key, lost.value) == (index, node, operation.key, operation.value)
         })
     };
-    let (key, value) = (format_key(operation.key), format_value(operation.value));
+    let key = format_key(operation.key);
+    let value = format_value(operation.value);
     let state = || Note::new(text!("scene-multi-leader-client-lost", key = key, value = value), Tone::Bad);
     (0..).zip(sites).any(is_lost).then(|| NodeLabel::new(node, text!("scene-kind-client")).state(state()))
 }

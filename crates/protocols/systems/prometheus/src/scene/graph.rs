@@ -77,7 +77,7 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality) 
     }
     graph.curves.push(Curve::new("dashboard", label, segments.map(curve_points).collect()).kind(CurveKind::Measurement));
 
-    let values = || graph.curves.iter().flat_map(|curve| &curve.segments).flatten().map(|CurvePoint { value, .. }| *value);
+    let values = || graph.curves.iter().flat_map(|curve| &curve.segments).flatten().map(|point| point.value);
     let (low, high) = (-round_up(-values().fold(0.0, f64::min)), round_up(values().fold(0.0, f64::max)));
     let high = if high > 0.0 && panel.truth != "error_ratio" { high } else { high.max(1.0) };
     let level = |value: f64| GraphLevel { value, label: format(Some(value)) };

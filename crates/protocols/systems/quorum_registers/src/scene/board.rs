@@ -20,7 +20,9 @@ pub(super) fn table(register: &Register<'_>) -> Table {
     columns.push(Column::new(Header::new(text!("scene-quorum-stored"))));
     let title = text!("scene-quorum-title", key = format_key(register.recent.key));
     let first = register.servers[0];
-    let (n, r, w) = (first.replicas().len(), first.read_quorum, first.write_quorum);
+    let n = first.replicas().len();
+    let r = first.read_quorum;
+    let w = first.write_quorum;
     let mut table = Table::new(title, columns).subtitle(text!("scene-quorum-sizes", n = n, r = r, w = w));
     for (node, _) in
         (0..).zip(&register.servers).filter(|(_, server)| server.is_replica || server.config.sloppy)

@@ -63,7 +63,8 @@ pub(crate) fn scene(
 impl Register<'_> {
     /// Puts a few replicas in a column. Fallback servers form a row below a row of replicas.
     fn boxes(&self) -> Group {
-        let (copies, total) = (self.servers[0].replicas().len() as u32, self.servers.len() as u32);
+        let copies = self.servers[0].replicas().len() as u32;
+        let total = self.servers.len() as u32;
         let replicas = Group::boxed("replicas", text!("scene-quorum-replicas")).nodes(0..copies);
         if copies == total {
             return if copies <= 3 { replicas.column() } else { replicas };
@@ -131,7 +132,8 @@ impl Register<'_> {
 
     /// Outlines the latest quorum of each kind. A write that follows the latest read makes that one obsolete.
     fn outlines(&self) -> Vec<Outline> {
-        let (read, write) = (self.recent.latest_read(), self.recent.latest_write());
+        let read = self.recent.latest_read();
+        let write = self.recent.latest_write();
         let read = read.filter(|read| write.is_none_or(|write| write.began <= read.began));
         let outline = |record: Option<&Record>, id: &str, hue: u32| {
             let record = record.filter(|record| record.ended.is_some())?;

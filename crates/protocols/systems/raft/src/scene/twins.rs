@@ -117,7 +117,8 @@ fn mark_entries(row: &mut Track, replica: &Replica, disagreements: &[Disagreemen
         }
         for index in span.from + 1..=span.to {
             let mut cell = span.clone();
-            (cell.from, cell.to) = (index - 1, index);
+            cell.from = index - 1;
+            cell.to = index;
             if let Some(disagreement) = disagreements.iter().find(|it| it.index == index) {
                 let differs = replica.log.get(index) != Some(disagreement.entry);
                 cell = cell.id("disagreement").tone(if differs { Tone::Bad } else { Tone::Normal });

@@ -15,7 +15,8 @@ impl Survey<'_> {
     }
 
     fn disk_wait(&self, server: &Server) -> Option<Reason> {
-        let (state, policy) = (&self.context.core.nodes[server.id as usize], server.plan.config.appendonly);
+        let state = &self.context.core.nodes[server.id as usize];
+        let policy = server.plan.config.appendonly;
         let id = if state.is_disk_full && policy == Append::Always {
             "why-redis-cluster-disk-full"
         } else if !self.context.is_running(server.id) {

@@ -92,7 +92,8 @@ fn writes_missing_on(peer: &Server, master: &Server) -> u64 {
     let missing = |(key, values): (&u64, &Vec<u64>)| {
         let copied = peer.data.items.get(key).map_or(&[][..], Vec::as_slice);
         // Both histories start alike, so a binary search finds where they part.
-        let (mut low, mut high) = (0, values.len().min(copied.len()));
+        let mut low = 0;
+        let mut high = values.len().min(copied.len());
         while low < high {
             let middle = (low + high) / 2;
             (low, high) = if values[middle] == copied[middle] { (middle + 1, high) } else { (low, middle) };
@@ -181,8 +182,8 @@ fn counters(cluster: &Cluster<'_>, any_server: &Server) -> Vec<Counter> {
         ranges.iter().filter(|(_, owner)| cluster.is_serving(*owner)).map(|(span, _)| span.width()).sum();
     let sum =
         |counter: &dyn Fn(&Server) -> u64| cluster.servers.iter().map(|server| counter(server)).sum::<u64>();
-    let (discarded, stranded) =
-        (sum(&|server| *server.discarded), sum(&|server| cluster.stranded_writes(server)));
+    let discarded = sum(&|server| *server.discarded);
+    let stranded = sum(&|server| cluster.stranded_writes(server));
     // With WAIT, no client was told that these writes succeeded.
     let tone = |tone: Tone| if any_server.plan.config.wait > 0 { Tone::Normal } else { tone };
     let writes = if cluster.context.lost_writes > 0 {

@@ -36,7 +36,8 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, followed: &Fol
             let Some(source) = cluster.servers.iter().position(|other| Some(other.id) == source) else {
                 continue;
             };
-            let ((from, to), hue) = (extent(span), cluster.shard_number(server));
+            let (from, to) = extent(span);
+            let hue = cluster.shard_number(server);
             tracks.rows[target].push(Bar::bar(from, to).id("migrating").hue(hue).fill(Fill::Pending));
             tracks.transfers.push(Transfer::new(TransferRows { source, target }, from, to).hue(hue));
         }
@@ -51,7 +52,8 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, followed: &Fol
 }
 
 fn row(cluster: &Cluster<'_>, server: &Server) -> Track {
-    let (is_up, hue) = (cluster.context.is_up(server.id), cluster.shard_number(server));
+    let is_up = cluster.context.is_up(server.id);
+    let hue = cluster.shard_number(server);
     let mut row = Track::new(Header::node(server.id)).note(row_note(cluster, server));
     for span in server.slots.of(server.shard_master()) {
         let (from, to) = extent(span);

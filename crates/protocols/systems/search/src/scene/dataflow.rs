@@ -88,7 +88,9 @@ pub(super) fn add_board(
     context: &SceneContext<'_>,
 ) {
     let mut title = text!("scene-search-no-search");
-    let (mut scatter, mut tasks, mut gather) = (Vec::new(), Vec::new(), Vec::new());
+    let mut scatter = Vec::new();
+    let mut tasks = Vec::new();
+    let mut gather = Vec::new();
     let mut shards = Header::new(text!("scene-search-phase-shards"));
     if let Some(progress) = progress {
         title = text!("scene-search-title", query = format_key(progress.query));
@@ -159,7 +161,8 @@ fn shard_tasks(root: &Root, progress: &Progress<'_>, context: &SceneContext<'_>)
 
 fn query_task(root: &Root, progress: &Progress<'_>, leaf: u32, context: &SceneContext<'_>) -> Chip {
     let (shard, bit) = root.plan.place(leaf);
-    let (part, node) = (&progress.shards[shard as usize], Plan::node(leaf).0);
+    let part = &progress.shards[shard as usize];
+    let node = Plan::node(leaf).0;
     let is_backup = leaf != part.first;
     let role = match root.plan.config.hedge {
         _ if !is_backup => "first",
@@ -174,7 +177,8 @@ fn query_task(root: &Root, progress: &Progress<'_>, leaf: u32, context: &SceneCo
         _ if progress.outcome == Outcome::Running => ("waiting", progress.age, Fill::Pending, Tone::Waiting),
         _ => ("late", 0, Fill::Lost, Tone::Normal),
     };
-    let (name, time) = (context.name(node), duration(time));
+    let name = context.name(node);
+    let time = duration(time);
     let label = text!("scene-search-task", leaf = name, state = state, time = time);
     let detail = text!("scene-search-task-role", role = role, shard = shard + 1);
     let id = match is_backup {
@@ -186,7 +190,8 @@ fn query_task(root: &Root, progress: &Progress<'_>, leaf: u32, context: &SceneCo
 }
 
 fn result_chip(progress: &Progress<'_>) -> Chip {
-    let (time, missing) = (duration(progress.age), progress.shards.len() - progress.answered_shards());
+    let time = duration(progress.age);
+    let missing = progress.shards.len() - progress.answered_shards();
     let (label, tone) = match progress.outcome {
         Outcome::Running => (text!("scene-search-result-waiting"), Tone::Waiting),
         Outcome::Answered if missing == 0 => (text!("scene-search-result-complete"), Tone::Good),

@@ -35,7 +35,8 @@ pub(crate) fn build(nodes: &[(usize, &Member)], context: &SceneContext<'_>) -> O
     scene.labels.push(NodeLabel::new(Plan::ROOT.0, text!("scene-search-root")).state(state));
     let stragglers = progress.as_ref().map(|progress| progress.stragglers(&root.plan)).unwrap_or_default();
     for leaf in 0..root.plan.leaves {
-        let (node, is_straggler) = (Plan::node(leaf).0, stragglers.contains(&leaf));
+        let node = Plan::node(leaf).0;
+        let is_straggler = stragglers.contains(&leaf);
         let state = leaf_state(root, leaf, is_straggler, context);
         let mut label = NodeLabel::new(node, text!("scene-search-leaf")).state(state);
         if root.plan.shards.len() > MAX_SHARD_BOXES {
@@ -100,7 +101,8 @@ fn counters(root: &Root, context: &SceneContext<'_>) -> Vec<Counter> {
         let rank = (latencies.len() * percent).div_ceil(100);
         latencies.get(rank.saturating_sub(1)).map_or_else(|| "–".to_owned(), |latency| duration(*latency))
     };
-    let (counts, failed) = (root.counts, context.core.tally.failed);
+    let counts = root.counts;
+    let failed = context.core.tally.failed;
     let outcome = if failed == 0 && root.plan.config.timeout > 0 {
         Counter::problem(text!("scene-search-partial-results"), counts.partial, Tone::Warning)
     } else if failed == 0 && root.plan.config.hedge != Hedge::Off {

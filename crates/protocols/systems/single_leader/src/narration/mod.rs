@@ -98,7 +98,8 @@ fn durability_risks(server: &Server) -> Vec<Reason> {
 
 /// Returns the risk of a leader that may acknowledge a write without any confirmation.
 fn unconfirmed_writes(server: &Server, aspect: Aspect) -> Option<Reason> {
-    let (rules, risk) = (&server.rules, |id| Reason::risk(aspect, Text::new(id)));
+    let rules = &server.rules;
+    let risk = |id| Reason::risk(aspect, Text::new(id));
     if server.required_confirmations() == 0 && !server.peers.is_empty() {
         return Some(adjustable(risk("why-single-leader-risk-async"), rules, "replication"));
     }

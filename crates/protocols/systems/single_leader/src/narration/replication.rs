@@ -61,7 +61,9 @@ impl Snapshot<'_, '_> {
 
     /// Describes writes that wait for the followers in `missing`.
     fn confirmations(&self, leader: &Server, missing: &[u32]) -> Option<Reason> {
-        let (rules, needed, me) = (&leader.rules, leader.required_confirmations(), leader.me.0);
+        let rules = &leader.rules;
+        let needed = leader.required_confirmations();
+        let me = leader.me.0;
         let available = leader.peers.len().saturating_sub(missing.len());
         let silent: Vec<u32> = synchronous_standbys(leader).filter(|node| missing.contains(node)).collect();
         if !leader.waits_for_followers || available >= needed && silent.is_empty() {

@@ -44,7 +44,8 @@ pub(super) fn discarded<'a>(snapshot: &Snapshot<'_>, server: &'a Server) -> Opti
 
 fn log_row(snapshot: &Snapshot<'_>, server: &Server) -> Track {
     let mut row = Track::new(Header::node(server.me.0));
-    let (length, acknowledged) = (server.log.len() as u64, acknowledged(server));
+    let length = server.log.len() as u64;
+    let acknowledged = acknowledged(server);
     let uncopied =
         if writes_at_risk(snapshot, server) > 0 { uncopied(snapshot, server).start } else { acknowledged };
     let parts = [
@@ -57,7 +58,8 @@ fn log_row(snapshot: &Snapshot<'_>, server: &Server) -> Track {
             row.push(span.id(id).fill(fill));
         }
     }
-    let (newest, common) = (snapshot.newest, common_prefix(server, snapshot.newest));
+    let newest = snapshot.newest;
+    let common = common_prefix(server, snapshot.newest);
     if common < length {
         let text = text!("scene-sl-diverged", count = length - common, leader = snapshot.name(newest));
         return row.note(Note::new(text, Tone::Warning));
@@ -94,7 +96,8 @@ fn describe(entry: &Entry) -> String {
 
 fn discarded_row(snapshot: &Snapshot<'_>, server: &Server, discarded: &Discarded) -> Track {
     let Range { start, end } = discarded.positions;
-    let (lost, leader) = (snapshot.count_lost(&discarded.entries), snapshot.name(snapshot.newest));
+    let lost = snapshot.count_lost(&discarded.entries);
+    let leader = snapshot.name(snapshot.newest);
     let label = if let [entry] = &*discarded.entries { describe(entry) } else { String::new() };
     let note = match (end - start).saturating_sub(lost) {
         _ if lost == 0 => text!("scene-sl-never-acknowledged"),

@@ -143,7 +143,8 @@ fn read_anomaly(snapshot: &Snapshot<'_>, node: NodeId, client: &Client) -> Optio
         let mut writes = leader.pending_writes.values().map(|request| request.operation);
         writes.any(|write| (write.key, write.value) == (read.key, value))
     });
-    let (key, value) = (format_key(read.key), format_value(value));
+    let key = format_key(read.key);
+    let value = format_value(value);
     let text = match (is_stale, is_dirty) {
         (true, _) => text!("scene-sl-stale-read", key = key, value = value),
         (_, true) => text!("scene-sl-dirty-read", key = key, value = value),

@@ -77,7 +77,7 @@ impl History {
         let steps = self.events.iter().rev().filter(|LaneEvent { event, .. }| {
             matches!(event, Event::Pay { .. } | Event::Refuse { .. } | Event::RecordBalance { .. })
         });
-        let start = diagram::burst_start(steps.take(MAX_STEPS).map(|LaneEvent { time: at, .. }| *at));
+        let start = diagram::burst_start(steps.take(MAX_STEPS).map(|event| event.time));
         let cut = || self.cut().map(|(_, at, _)| at);
         if cut().any(|at| at >= start) { cut().fold(start, Nanos::min) } else { start }
     }
@@ -162,7 +162,7 @@ impl History {
             .events
             .iter()
             .filter(|it| it.point() == arrow.to && arrow.delivery == Delivery::Arrived);
-        let mut events = on_arrival.map(|LaneEvent { event, .. }| *event);
+        let mut events = on_arrival.map(|event| event.event);
         let received_after = events.find_map(|event| match event {
             Event::Receive { from, transfer: other, received_after }
                 if (from.index(), *other.sent_after) == (arrow.from.lane, *transfer.sent_after) =>

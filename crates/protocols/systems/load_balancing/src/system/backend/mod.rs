@@ -226,7 +226,8 @@ impl Backend {
         let has_deadline = self.config.settings.abandoned == Abandoned::Deadline && work.timeout > 0;
         let expires = if has_deadline { now.saturating_add(work.timeout) } else { Nanos::MAX };
         let job = Job { from, work, arrived: now, expires, is_probe };
-        let (workers, limit) = (self.config.settings.workers, self.config.settings.queue_limit);
+        let workers = self.config.settings.workers;
+        let limit = self.config.settings.queue_limit;
         let is_full = if self.config.sharing() {
             limit > 0 && self.running.len() >= workers.saturating_add(limit)
         } else {

@@ -38,7 +38,9 @@ impl Balancer {
         call.tried[call.tries as usize % MAX_TRIED_BACKENDS] = backend;
         let is_retry = call.tries > 0 && !is_copy;
         call.tries += 1;
-        let (request, is_first, twin) = (call.request, call.tries == 1, call.twin);
+        let request = call.request;
+        let is_first = call.tries == 1;
+        let twin = call.twin;
         let expires = call.expires;
         self.ledger.tries += 1;
         self.ledger.retries += u64::from(is_retry);
@@ -117,7 +119,8 @@ impl Balancer {
         self.peers.streaks[attempt.backend as usize].withdraw();
         // If no attempt is left, the other copy started and has since failed.
         if is_last_attempt {
-            let (number, outcome) = (ticket >> ATTEMPT_BITS, AttemptOutcome::ConnectionReset);
+            let number = ticket >> ATTEMPT_BITS;
+            let outcome = AttemptOutcome::ConnectionReset;
             let was_retried = self.may_retry(number, outcome, ctx) && self.retry(number, outcome, ctx);
             if !was_retried {
                 self.finish_call(number, Some(Answer::Refused(Cause::Error)), ctx);

@@ -214,7 +214,8 @@ impl Balancer {
     pub(super) fn admit(&mut self, request: Request, fan_out: Option<u64>, ctx: &mut Ctx<'_, Tier>) {
         let now = ctx.elapsed();
         self.ledger.requests += 1;
-        let (max_open, limit) = (self.config.settings.max_open, self.config.settings.request_timeout);
+        let max_open = self.config.settings.max_open;
+        let limit = self.config.settings.request_timeout;
         let client_timeout = if self.config.abandoned == Abandoned::Deadline { request.timeout } else { 0 };
         let limit = [limit, client_timeout].into_iter().filter(|span| *span > 0).min();
         let call = Call {

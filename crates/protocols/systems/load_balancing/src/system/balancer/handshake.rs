@@ -37,7 +37,9 @@ impl Balancer {
     /// The connection is established, so the request can be sent.
     pub(super) fn handle_connected(&mut self, ticket: u64, ctx: &mut Ctx<'_, Tier>) {
         let Some(call) = self.calls.get_mut(ticket >> ATTEMPT_BITS) else { return };
-        let (request, twin, expires) = (call.request, call.twin, call.expires);
+        let request = call.request;
+        let twin = call.twin;
+        let expires = call.expires;
         let Some(attempt) = call.connecting(ticket) else { return };
         if let Some(timer) = attempt.syn_timer.take() {
             ctx.cancel(timer);

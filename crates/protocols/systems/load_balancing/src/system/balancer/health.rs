@@ -18,7 +18,8 @@ pub(in crate::system) enum Exclusion {
 impl Balancer {
     /// Returns the check that objects to a backend at elapsed time `now`. [`Self::ejections`] says whether it is obeyed.
     pub(in crate::system) fn exclusion(&self, backend: usize, now: Nanos) -> Option<Exclusion> {
-        let (peer, settings) = (&self.peers.all[backend], &self.config.settings);
+        let peer = &self.peers.all[backend];
+        let settings = &self.config.settings;
         if peer.active_check.down {
             return Some(Exclusion::Down);
         }

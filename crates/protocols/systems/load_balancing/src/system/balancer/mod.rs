@@ -327,7 +327,8 @@ impl Balancer {
             for (backend, rate) in rates.into_iter().filter(|(_, rate)| *rate < threshold) {
                 if self.eject(backend, now) {
                     let node = self.node(backend);
-                    let (rate, threshold) = ((rate * 100.0) as u64, (threshold * 100.0) as u64);
+                    let rate = (rate * 100.0) as u64;
+                    let threshold = (threshold * 100.0) as u64;
                     ctx.notable(|| {
                         let text = Text::new("lb-outlier-rate").with("node", node);
                         text.with("rate", rate).with("least", threshold)

@@ -91,7 +91,8 @@ impl Outlier {
 
     /// Ends the interval and returns its success rate, if it had enough requests.
     pub(super) fn take_success_rate(&mut self) -> Option<f64> {
-        let (successes, total) = (std::mem::take(&mut self.successes), std::mem::take(&mut self.requests));
+        let successes = std::mem::take(&mut self.successes);
+        let total = std::mem::take(&mut self.requests);
         (total >= MIN_REQUEST_VOLUME).then(|| f64::from(successes) / f64::from(total))
     }
 

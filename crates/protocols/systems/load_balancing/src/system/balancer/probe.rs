@@ -91,8 +91,10 @@ impl Balancer {
 
     /// A backend's timer has fired: starts a check, retransmits its SYN, or counts it as failed.
     pub(super) fn check(&mut self, backend: u32, ctx: &mut Ctx<'_, Tier>) {
-        let (now, node) = (ctx.elapsed(), self.node(backend));
-        let (kind, timeout) = (self.config.settings.check_kind, self.config.settings.check_timeout);
+        let now = ctx.elapsed();
+        let node = self.node(backend);
+        let kind = self.config.settings.check_kind;
+        let timeout = self.config.settings.check_timeout;
         let peer = &mut self.peers.all[backend as usize];
         if !peer.member {
             return;

@@ -70,7 +70,8 @@ impl Balancer {
     /// balancer has ignored its own health checks.
     pub(in crate::system) fn missed_ejection(&self, me: NodeId) -> Option<Violation> {
         let backend = self.peers.failing_in_rotation?;
-        let (settings, node) = (&self.config.settings, self.node(backend));
+        let settings = &self.config.settings;
+        let node = self.node(backend);
         let text = if self.peers.panic {
             Text::new("breach-lb-failing-panic").with("percent", settings.panic_threshold)
         } else if settings.outlier_errors > 0 && !self.may_eject() {

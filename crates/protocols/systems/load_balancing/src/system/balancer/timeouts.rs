@@ -23,7 +23,8 @@ pub(super) fn arm(deadlines: &mut Deadlines, timer: BalancerTimer, ctx: &mut Ctx
 impl Balancer {
     /// Queues a call until `backend`, or else any backend, is below its connection limit, or rejects it if the queue is full.
     pub(super) fn enqueue(&mut self, number: u64, backend: Option<u32>, ctx: &mut Ctx<'_, Tier>) {
-        let (queue_max, timeout) = (self.config.settings.queue_max, self.config.settings.queue_timeout);
+        let queue_max = self.config.settings.queue_max;
+        let timeout = self.config.settings.queue_timeout;
         if queue_max > 0 && self.waiting_count >= queue_max {
             ctx.note(|| Text::new("lb-balancer-full").with("limit", queue_max));
             self.limits.add(Limit::QueueMax);

@@ -57,7 +57,8 @@ impl Balancer {
             let weights: u64 = self.peers.members().map(|(_, peer)| u64::from(peer.weight)).sum();
             let rows = self.peers.members().map(|(index, peer)| {
                 let percent = |part: u64, total: u64| part as f64 * 100.0 / total.max(1) as f64;
-                let (actual, ideal) = (percent(peer.tries, tries), percent(u64::from(peer.weight), weights));
+                let actual = percent(peer.tries, tries);
+                let ideal = percent(u64::from(peer.weight), weights);
                 PeerState { node: self.node(index).0, state: format!("{actual:.1} % · {ideal:.1} %"), hue: u32::from(actual > ideal * 1.1) }
             });
             view.items.push(Item::Matrix { label: "lb-share-and-ideal", peers: rows.collect() });
@@ -99,7 +100,9 @@ pub(in super::super) fn overview(
 ) -> ClusterView {
     let mut view = ClusterView::default();
     let Some(first) = balancers.first() else { return view };
-    let (mut max_load, mut total, mut ejected) = (0.0f64, 0u64, 0u64);
+    let mut max_load = 0.0f64;
+    let mut total = 0u64;
+    let mut ejected = 0u64;
     let mut weights = 0u64;
     let members = first.peers.members().count();
     for index in 0..first.peers.all.len() {
@@ -127,7 +130,8 @@ pub(in super::super) fn overview(
     let sum = |counter: fn(&Ledger) -> u64| {
         balancers.iter().map(|balancer| counter(&balancer.ledger())).sum::<u64>()
     };
-    let (requests, tries) = (sum(|ledger| ledger.requests), sum(|ledger| ledger.tries));
+    let requests = sum(|ledger| ledger.requests);
+    let tries = sum(|ledger| ledger.tries);
     let answered = clients.answered * u64::from(first.config.tiers.fan_out);
     let ratio = |a: u64, b: u64| if b == 0 { 0.0 } else { a as f64 / b as f64 };
     let measured = Measured {

@@ -96,7 +96,8 @@ impl<'a> HashedClients<'a> {
 
     /// Gives each backend a color of its own, which its clients and its line share.
     fn color_map(&self, scene: &mut Scene) {
-        let (context, balancer) = (&self.pool.context, self.balancer.0);
+        let context = &self.pool.context;
+        let balancer = self.balancer.0;
         scene.labels.retain(|label| !self.placements.iter().any(|it| it.client == label.node));
         for label in &mut scene.labels {
             if label.node == balancer {
@@ -142,7 +143,8 @@ impl<'a> HashedClients<'a> {
         table.rows = self.pool.present().map(|backend| self.row(backend)).collect();
         let row_of = |node: u32| self.pool.present().position(|backend| backend.node == node);
         let arrow = |(column, it): (usize, &Placement)| {
-            let (from, to) = (row_of(it.moved_from?)?, row_of(it.backend)?);
+            let from = row_of(it.moved_from?)?;
+            let to = row_of(it.backend)?;
             Some(Arrow::new(CellIndex { row: from, column }, CellIndex { row: to, column }).hue(self.hue(it.backend)))
         };
         table.arrows = self.moved().enumerate().filter_map(arrow).collect();

@@ -55,6 +55,7 @@ fn describe_slowdown(pool: &Pool<'_>, fault: &Fault) -> Option<String> {
         _ => None,
     };
     let nodes = fault.from.iter().map(name).collect::<Option<Vec<_>>>()?.join(", ");
-    let (length, ago) = (duration(end - fault.at), duration(pool.context.now() - end));
+    let length = duration(end - fault.at);
+    let ago = duration(pool.context.now() - end);
     Some(text!("scene-lb-past-slowdown", nodes = nodes, length = length, ago = ago))
 }

@@ -119,7 +119,8 @@ fn load(pool: &Pool<'_>, member: &Member<'_>) -> Note {
 }
 
 fn balancer_state(pool: &Pool<'_>, node: u32, balancer: &Balancer) -> Note {
-    let (ledger, retries) = (balancer.ledger(), balancer.retries_in_flight());
+    let ledger = balancer.ledger();
+    let retries = balancer.retries_in_flight();
     if balancer.is_in_panic() {
         Note::new(text!("scene-lb-panic"), Tone::Warning)
     } else if pool.present().all(|backend| backend.ejected_by.contains(&node)) {
@@ -157,7 +158,7 @@ fn client_labels(pool: &Pool<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabel
 
 /// Describes a client that is behind its schedule, or whose open requests are mostly retries.
 fn client_backlog(client: &Client, elapsed: Nanos) -> Option<String> {
-    if let Some(ScheduleBacklog { delay: lag, .. }) = client.schedule_backlog(elapsed).filter(|ScheduleBacklog { delay: lag, .. }| *lag >= NOTICEABLE_LAG) {
+    if let Some(ScheduleBacklog { delay: lag, .. }) = client.schedule_backlog(elapsed).filter(|backlog| backlog.delay >= NOTICEABLE_LAG) {
         return Some(text!("scene-lb-behind-schedule", time = duration(lag)));
     }
     let retries = client.retries_in_flight()?;

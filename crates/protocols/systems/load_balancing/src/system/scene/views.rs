@@ -52,7 +52,8 @@ fn shows_load(pool: &Pool<'_>) -> bool {
 
 fn belief(pool: &Pool<'_>, (node, balancer): (u32, &Balancer), index: usize, backend: &Member<'_>) -> Chip {
     let peer = &balancer.peers()[index];
-    let (load, failures) = (u64::from(peer.open) + u64::from(peer.others), balancer.failures(index));
+    let load = u64::from(peer.open) + u64::from(peer.others);
+    let failures = balancer.failures(index);
     if backend.ejected_by.contains(&node) {
         Chip::new(text!("scene-lb-ejected")).tone(Tone::Bad)
     } else if shows_load(pool) {

@@ -182,7 +182,8 @@ impl<'a> Tiers<'a> {
             return None;
         }
         let queues = self.backends.iter().map(|(node, backend)| {
-            let ((queued, running), settings) = (backend.load(), &backend.config.settings);
+            let (queued, running) = backend.load();
+            let settings = &backend.config.settings;
             let count = queued as u64 + u64::from(running);
             (*node, count, (count as f64 * settings.service.mean() / f64::from(settings.workers)) as Nanos)
         });
@@ -198,7 +199,8 @@ impl<'a> Tiers<'a> {
 
     /// Explains why the shared database holds up the backends, if it does.
     fn database_wait(&self) -> Option<Reason> {
-        let (context, database) = (self.context, self.database?);
+        let context = self.context;
+        let database = self.database?;
         let running = || self.backends.iter().map(|(node, _)| *node).filter(|node| context.is_running(*node));
         let cut_off = Vec::from_iter(running().filter(|node| !context.are_connected(*node, database)));
         let wait = if cut_off.is_empty() {

@@ -59,7 +59,8 @@ impl Tiers<'_> {
 
     /// Names the settings that keep a failed request from being retried on another backend.
     pub(super) fn vary_retries(&self, reason: Reason, symptom: Symptom) -> Reason {
-        let (settings, class) = (&self.config.settings, self.failure_class(symptom));
+        let settings = &self.config.settings;
+        let class = self.failure_class(symptom);
         let obstacles = [
             ("retries", settings.retries == 0),
             ("retry_on", settings.retry_on < class),

@@ -100,8 +100,10 @@ impl<'a> Rotation<'a> {
     }
 
     fn symptom(&self, backend: usize) -> Option<Symptom> {
-        let (context, (node, server)) = (self.tiers.context, self.tiers.backends[backend]);
-        let (here, there) = (NodeId(self.node), NodeId(node));
+        let context = self.tiers.context;
+        let (node, server) = self.tiers.backends[backend];
+        let here = NodeId(self.node);
+        let there = NodeId(node);
         if context.core.is_cut(here, there) || context.core.is_cut(there, here) {
             Some(Symptom::Silent)
         } else if !context.is_up(node) {
@@ -151,7 +153,8 @@ impl<'a> Rotation<'a> {
 
     /// Says why a failure that the balancer is set to retry still reaches the client.
     fn futile_retry(&self, backend: usize, symptom: Symptom) -> Option<Reason> {
-        let (config, (_, timeout)) = (self.tiers.config, self.tiers.attempt_timeout(symptom));
+        let config = self.tiers.config;
+        let (_, timeout) = self.tiers.attempt_timeout(symptom);
         let fails_in_time = matches!(symptom, Symptom::Refuses | Symptom::Errors)
             || !(1..timeout).contains(&config.client_timeout);
         let (id, setting) = if !fails_in_time || !self.tiers.retries(symptom) {
@@ -236,7 +239,8 @@ impl<'a> Rotation<'a> {
 
     /// Reports that the backends in rotation cannot carry an open workload.
     fn overload(&self) -> Option<Reason> {
-        let (context, workload) = (self.tiers.context, self.tiers.workload?);
+        let context = self.tiers.context;
+        let workload = self.tiers.workload?;
         let is_sending = workload.arrivals == Arrivals::Open
             && (workload.start..workload.stop).contains(&context.now())
             && self.tiers.clients.iter().all(|client| context.is_running(*client));
