@@ -74,6 +74,8 @@ fn settings_are_converted_from_their_products_units_and_values() {
             json!({"gc_grace_seconds": 3600, "write": "QUORUM"}),
             json!({"gc_grace": "1h", "write": "quorum"}),
         ),
+        ("redis", json!({"appendonly": true}), json!({"appendonly": "everysec"})),
+        ("redis", json!({"appendonly": "yes", "appendfsync": "always"}), json!({"appendonly": "always"})),
         ("etcd", json!({"--election-timeout": 2500}), json!({"election": "2500ms"})),
         (
             "round_robin",

@@ -29,6 +29,7 @@ impl Validator<'_> {
         let Some(written) = params.as_object() else { return };
         let mut canonical = Map::new();
         let mut set_by: Vec<SettingSource<'_>> = Vec::new();
+        let implied = implied_params(written, algorithm);
         for (name, value) in written {
             let path = field_path(path, name);
             let Some(assignments) = self.resolve_setting(&path, name, value, algorithm) else {
@@ -41,6 +42,10 @@ impl Validator<'_> {
                 if param != name && written.contains_key(param) && is_list_param(name, algorithm) {
                     continue;
                 }
+                // A value that is only a default, such as that of `appendonly: yes`, yields to another setting.
+                if param == name && implied.contains(&(param, value.clone())) {
+                    continue;
+                }
                 if let Some(first) = set_by.iter().find(|source| source.param == param) {
                     self.report_set_twice(&path, param, first.written_name);
                 } else {
@@ -49,7 +54,7 @@ impl Validator<'_> {
                 }
             }
         }
-        for (param, value) in implied_params(written, algorithm) {
+        for (param, value) in implied {
             canonical.entry(param).or_insert(value);
         }
         *params = canonical.into();
