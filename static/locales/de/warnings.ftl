@@ -8,6 +8,7 @@ warning-last-shard = „{ $setting }“ steht auf { $value }, aber die Zahl der 
 warning-override = Der Wert von „{ $setting }“ für { $node } hat keine Wirkung, weil dieser Algorithmus keinen eigenen Wert für jeden Knoten verwendet.
 warning-override-other-nodes = Der Wert von „{ $setting }“ für { $node } hat keine Wirkung, weil nur andere Arten von Knoten einen eigenen Wert haben können.
 warning-override-no-node = Der Wert von „{ $setting }“ für { $node } hat keine Wirkung, weil es diesen Knoten im Lauf nicht gibt.
+warning-override-switched-off = „{ $setting }“ hat auf { $node } keine Wirkung, weil „{ $other }“ für diesen Knoten ausgeschaltet ist.
 warning-no-client = { $path } wird nie gesendet, weil es im Lauf keinen Client { $client } gibt. Nenne einen anderen Client oder erhöhe workload.clients.
 warning-write-not-retried = { $client } hat bei { $at } einen Schreibvorgang aufgegeben, obwohl workload.retries einen weiteren Versuch erlaubt. Die Clients dieses Systems wiederholen keinen Schreibvorgang, der schon gewirkt haben könnte, weil er sonst doppelt ausgeführt werden kann.
 warning-unused-not-modeled = { $path } hat keine Wirkung, weil kein System diese Einstellung nutzt.

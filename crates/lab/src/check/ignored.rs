@@ -2,12 +2,13 @@
 //!
 //! Unlike a system's own warnings, these never excuse a violation.
 
+use netsplit_protocols::parts::capabilities::ignored::{Condition, covers};
 use netsplit_protocols::parts::record::Cap;
 use netsplit_scenario::{Fault, Operation, Scenario, limits};
+use netsplit_sim::declare::{self, Settings};
 use netsplit_sim::small::Map;
 use serde_json::Value;
 
-use crate::run::recording::recorder::NoOpEntry;
 use crate::catalog::overrides::can_override;
 use crate::check::unsupported_operations;
 use crate::check::warnings::timelines;
@@ -15,6 +16,7 @@ use crate::i18n::labels;
 use crate::i18n::numbers::{format_count, format_duration, format_time};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
+use crate::run::recording::recorder::NoOpEntry;
 use crate::run::setup::{node_index, system_setup};
 use crate::run::timeline::entry::Origin;
 
@@ -39,7 +41,10 @@ pub(super) fn settings(experiment: &Experiment) -> Vec<String> {
         }
     }
     for (node, params) in &experiment.scenario.system.overrides {
-        warnings.extend(params.keys().filter_map(|id| override_warning(experiment, node, id)));
+        warnings.extend(params.keys().filter_map(|id| {
+            override_warning(experiment, node, id)
+                .or_else(|| switched_off_warning(experiment, setup.settings_of(node), node, id))
+        }));
     }
     warnings
 }
@@ -56,6 +61,30 @@ fn override_warning(experiment: &Experiment, node: &str, id: &str) -> Option<Str
         "warning-override"
     };
     Some(translate(message, &[("setting", labels::param_named(algorithm, id)), ("node", node.to_owned())]))
+}
+
+/// Warns about an override that depends on another setting, which is off for the node.
+fn switched_off_warning(
+    experiment: &Experiment,
+    settings: &Settings,
+    node: &str,
+    id: &str,
+) -> Option<String> {
+    use declare::Value::{Bool, Duration, Int};
+    let is_off = |id: &str| matches!(settings.get(id), Some(Bool(false) | Int(0) | Duration(0)));
+    let rules = experiment.capabilities.as_part.ignored.iter().filter(|(ids, _)| covers(ids, id));
+    let mut switches = rules.filter_map(|(_, condition)| match condition {
+        Condition::Off(switch) => Some(*switch),
+        _ => None,
+    });
+    let switch = switches.find(|switch| is_off(switch))?;
+    let algorithm = experiment.instance().algorithm();
+    let args = [
+        ("setting", labels::param_named(algorithm, id)),
+        ("node", node.to_owned()),
+        ("other", labels::param_named(algorithm, switch)),
+    ];
+    Some(translate("warning-override-switched-off", &args))
 }
 
 fn has_node(experiment: &Experiment, name: &str) -> bool {
@@ -131,7 +160,9 @@ pub(super) fn replaced_value(scenario: &Scenario) -> Option<String> {
 pub(super) fn refused_entries(experiment: &Experiment) -> Vec<String> {
     let Experiment { scenario, recorder, timeline, .. } = experiment;
     let mut warnings: Map<&str, String> = Map::default();
-    for NoOpEntry { entry, .. } in recorder.no_op_entries.iter().filter(|entry| entry.event <= experiment.events()) {
+    for NoOpEntry { entry, .. } in
+        recorder.no_op_entries.iter().filter(|entry| entry.event <= experiment.events())
+    {
         let (id, argument, subject, at) = match timeline.origin(*entry) {
             Some(Origin::Action(index)) => {
                 let action = &scenario.actions[index];

@@ -93,6 +93,6 @@ fn an_append_to_a_register_leaves_its_value_and_gets_one_warning() {
     assert!(older_version.contains("different version"), "{older_version}");
     assert_eq!(
         refusal,
-        "operations[1] is never sent, because raft has no operation \"append\". It has these: read, write."
+        "operations[1] is never sent, because raft has no operation \"append\". Its operations are: read, write."
     );
 }

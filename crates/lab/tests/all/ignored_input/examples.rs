@@ -147,3 +147,12 @@ fn one_backend_can_have_its_own_health_checks() {
     }
     assert_eq!(failed(json!({"max_fails": 2}), json!({"b2": {"max_fails": 0}})), unchecked);
 }
+
+#[test]
+fn an_override_of_a_health_check_that_is_off_gets_a_warning() {
+    for own in [json!({"rise": 5}), json!({"fail_timeout": "30s"})] {
+        let document = json!({"system": {"algorithm": "round_robin", "overrides": {"b2": own}}});
+        let warnings = warnings(&document);
+        assert!(matches!(&warnings[..], [only] if only.contains("has no effect on b2")), "{warnings:?}");
+    }
+}

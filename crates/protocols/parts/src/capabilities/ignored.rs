@@ -6,6 +6,11 @@ use Condition::Because;
 /// first one explains it.
 pub type Rule<T = Fact> = (&'static str, Condition<T>);
 
+/// Returns whether a rule's ids include a setting. A list that starts with `*` stands for all settings except those in it.
+pub fn covers(ids: &str, setting: &str) -> bool {
+    ids.starts_with('*') != ids.split(' ').any(|id| id == setting)
+}
+
 /// A reason why a setting has no effect. `T` is a test of the part's surroundings.
 #[derive(Clone, Copy, Debug)]
 pub enum Condition<T: 'static = Fact> {

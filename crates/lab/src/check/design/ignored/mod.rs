@@ -7,7 +7,7 @@
 mod place;
 mod rules;
 
-use netsplit_protocols::parts::capabilities::ignored::{Condition, Rule};
+use netsplit_protocols::parts::capabilities::ignored::{Condition, Rule, covers};
 use netsplit_protocols::registry;
 use netsplit_scenario::design::{Category, Part, Step, StepKind, StepPath, is_write_endpoint};
 use netsplit_scenario::{ParamDecl, Params, Scenario, json};
@@ -157,7 +157,7 @@ impl<'a> Settings<'a> {
             if decl.values_equal(self.values.get(&decl.id)?, &decl.default) {
                 return None;
             }
-            let mut rules = rules.iter().filter(|(ids, _)| rules::covers(ids, &decl.id));
+            let mut rules = rules.iter().filter(|(ids, _)| covers(ids, &decl.id));
             let (id, mut args) = rules.find_map(|(_, condition)| self.explain(condition))?;
             args.push(("setting", self.name(&decl.id)));
             Some(translate(id, &args))

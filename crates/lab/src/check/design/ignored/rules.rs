@@ -16,11 +16,6 @@ use crate::catalog::design::designs;
 type Predicate = fn(Settings<'_>) -> bool;
 type Rule = ignored::Rule<Predicate>;
 
-/// Returns whether a rule's ids include a setting. A list that starts with `*` stands for all settings except those in it.
-pub(super) fn covers(ids: &str, setting: &str) -> bool {
-    ids.starts_with('*') != ids.split(' ').any(|id| id == setting)
-}
-
 /// A test of a part's settings and surroundings.
 pub(super) trait Test: Copy + 'static {
     fn holds(self, settings: Settings<'_>) -> bool;
@@ -228,7 +223,10 @@ pub(super) const STEP: &[Rule] = &[
     ),
     (
         "on_failure",
-        Both(&Is { setting: "background", values: "true" }, &Because("", |it| it.step.is_some_and(|step| step.repeats().1 == 1))),
+        Both(
+            &Is { setting: "background", values: "true" },
+            &Because("", |it| it.step.is_some_and(|step| step.repeats().1 == 1)),
+        ),
     ),
     ("transaction", Because("design-ignored-unlimited-connections", |it| !uses_limited_connection(it))),
     ("jitter", Off("backoff")),
@@ -239,7 +237,10 @@ pub(super) const STEP: &[Rule] = &[
         "compensate",
         Because("design-ignored-nothing-to-undo", |it| it.step.is_some_and(|step| step.kind.only_reads())),
     ),
-    ("compensate", Both(&Is { setting: "two_phase", values: "true" }, &Because("", |it| !is_asked_to_undo(it.place)))),
+    (
+        "compensate",
+        Both(&Is { setting: "two_phase", values: "true" }, &Because("", |it| !is_asked_to_undo(it.place))),
+    ),
     (
         "on_failure",
         Because("design-ignored-lookup-failure", |it| it.step.is_some_and(|step| step.kind.is_lookup())),
