@@ -145,7 +145,11 @@ impl Operations {
                 }
                 (Call::Write { key, value }, _) => (*key, Effect::Write(*value)),
                 // A CAS returns 0 if its comparison failed.
-                (Call::Cas { key, old, .. }, Some(result)) if CasResult::decode(result) == CasResult::Mismatch => (*key, Effect::Differs(*old)),
+                (Call::Cas { key, old, .. }, Some(result))
+                    if CasResult::decode(result) == CasResult::Mismatch =>
+                {
+                    (*key, Effect::Differs(*old))
+                }
                 (Call::Cas { key, old, new }, _) => (*key, Effect::Cas { old: *old, new: *new }),
                 (Call::Read { .. }, None) | (Call::Work | Call::Other(_), _) => continue,
             };

@@ -5,12 +5,12 @@ use std::io::{self, Read};
 use std::path::Path;
 
 use netsplit_history::encoding;
-use netsplit_lab::run::script::ScriptScenario;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::catalog::{files, import};
 use netsplit_lab::gallery;
 use netsplit_lab::run::code::recording::{self, Recording};
 use netsplit_lab::run::script;
+use netsplit_lab::run::script::ScriptScenario;
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
 use netsplit_lab::scenario::{self, Decoded, Scenario, limits};
 

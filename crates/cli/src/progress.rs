@@ -9,8 +9,8 @@ use std::thread;
 use std::time::Duration;
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
-use netsplit_lab::{Nanos, Experiment};
 use netsplit_lab::i18n::numbers::format_duration;
+use netsplit_lab::{Experiment, Nanos};
 
 const STATUS_INTERVAL: Duration = Duration::from_secs(10);
 const TERMINAL_INTERVAL: Duration = Duration::from_secs(1);

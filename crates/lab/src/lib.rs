@@ -55,11 +55,13 @@ pub use catalog::ids::{FaultType, StringId};
 pub use catalog::no_op_faults::{check_membership_changes, no_op_reason};
 pub use catalog::params::quantiles;
 pub use check::consistency::Consistency;
-pub use check::explain::{LinearizationPoint, ExplainedCounts, ValueChange, VisibleSpan, OperationBar, WitnessContext};
+pub use check::explain::{
+    ExplainedCounts, LinearizationPoint, OperationBar, ValueChange, VisibleSpan, WitnessContext,
+};
 pub use check::grade::Grade;
 pub use check::invariants::InvariantViolation;
 pub use check::promises::CheckResult;
-pub use present::charts::{ChartLine, AmountLane, Band, Chart, Plot};
+pub use present::charts::{AmountLane, Band, Chart, ChartLine, Plot};
 pub use present::event_log::{LogEntry, LogPage};
 pub use present::frame::{
     ArcFrame, Frame, GroupFrame, Incarnation, KeyFrame, LegendEntry, LinkFrame, MessageFrame, NodeFrame,

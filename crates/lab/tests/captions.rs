@@ -10,7 +10,10 @@ use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::catalog::gallery::{self, gallery};
 use netsplit_lab::i18n::bundle;
 use netsplit_lab::present::breakpoint_choices::fact_choices;
-use netsplit_lab::present::frame::{RangeFrame, TableRowFrame, TreeRowFrame, FactFrame, StripFrame, TreeFrame, TableFrame, NodeFrame, inspect_node};
+use netsplit_lab::present::frame::{
+    FactFrame, NodeFrame, RangeFrame, StripFrame, TableFrame, TableRowFrame, TreeFrame, TreeRowFrame,
+    inspect_node,
+};
 use netsplit_lab::scenario::read;
 use netsplit_lab::teach::counterexample::explain;
 use netsplit_words::Language;
@@ -38,11 +41,26 @@ fn phrase_words(language: &Language) -> BTreeSet<&str> {
 /// Returns the texts in a node's frame that a system may localize.
 fn node_texts(node: NodeFrame) -> Vec<String> {
     let mut texts = vec![node.caption];
-    texts.extend(node.facts.into_iter().filter(|fact| !fact.label.is_empty()).map(|FactFrame { value, .. }| value));
-    texts.extend(node.tables.into_iter().flat_map(|TableFrame { rows, .. }| rows).map(|TableRowFrame { value, .. }| value));
-    texts.extend(node.strips.into_iter().flat_map(|StripFrame { ranges, .. }| ranges).map(|RangeFrame { label, .. }| label));
     texts.extend(
-        node.trees.into_iter().flat_map(|TreeFrame { rows, .. }| rows).flat_map(|TreeRowFrame { label, value, .. }| [label, value]),
+        node.facts.into_iter().filter(|fact| !fact.label.is_empty()).map(|FactFrame { value, .. }| value),
+    );
+    texts.extend(
+        node.tables
+            .into_iter()
+            .flat_map(|TableFrame { rows, .. }| rows)
+            .map(|TableRowFrame { value, .. }| value),
+    );
+    texts.extend(
+        node.strips
+            .into_iter()
+            .flat_map(|StripFrame { ranges, .. }| ranges)
+            .map(|RangeFrame { label, .. }| label),
+    );
+    texts.extend(
+        node.trees
+            .into_iter()
+            .flat_map(|TreeFrame { rows, .. }| rows)
+            .flat_map(|TreeRowFrame { label, value, .. }| [label, value]),
     );
     texts
 }
@@ -74,7 +92,13 @@ fn frames_are_translated_and_conditions_stay_english() {
                 let facts = fact_choices(&experiment, id);
                 serialized += &serde_json::to_string(&(&node, &facts)).expect("a node serializes");
                 if let Some(term) = node.caption.strip_prefix("Term ") {
-                    assert!(facts.contains(&FactFrame { label: "caption".to_owned(), value: format!("term {term}") }), "{facts:?}");
+                    assert!(
+                        facts.contains(&FactFrame {
+                            label: "caption".to_owned(),
+                            value: format!("term {term}")
+                        }),
+                        "{facts:?}"
+                    );
                 }
                 texts.extend(node_texts(node));
             }

@@ -3,10 +3,10 @@
 
 use std::path::Path;
 
-use netsplit_lab::present::frame::FactFrame;
 use netsplit_lab::catalog::declarations;
 use netsplit_lab::i18n::{bundle, text};
 use netsplit_lab::present::breakpoint_choices::{fact_choices, fact_label};
+use netsplit_lab::present::frame::FactFrame;
 use netsplit_lab::scenario::read;
 use netsplit_lab::teach::counterexample::explain;
 use netsplit_lab::teach::story::Lookahead;
@@ -40,7 +40,10 @@ fn stories_and_breakpoints_use_english_facts_when_the_language_is_spanish() {
         experiment.frame().nodes.into_iter().find(|node| node.state == "Líder").expect("there is a leader");
     assert!(leader.caption.starts_with("mandato "), "{}", leader.caption);
     let choices = fact_choices(&experiment, leader.id);
-    assert!(choices.contains(&FactFrame { label: "state".to_owned(), value: "Leader".to_owned() }), "{choices:?}");
+    assert!(
+        choices.contains(&FactFrame { label: "state".to_owned(), value: "Leader".to_owned() }),
+        "{choices:?}"
+    );
     assert_eq!(fact_label("state"), "estado");
 }
 

@@ -165,7 +165,10 @@ impl Distribution {
             Self::Pareto { .. } => f64::INFINITY,
             Self::Mixture(components) => {
                 let total: f64 = components.iter().map(|MixtureComponent { weight, .. }| weight).sum();
-                components.iter().map(|MixtureComponent { weight, distribution: component }| weight * component.mean()).sum::<f64>()
+                components
+                    .iter()
+                    .map(|MixtureComponent { weight, distribution: component }| weight * component.mean())
+                    .sum::<f64>()
                     / total.max(f64::MIN_POSITIVE)
             }
             Self::Empirical(quantiles) => {

@@ -10,7 +10,7 @@ use crate::time::{Nanos, SECOND};
 use crate::view::Text;
 use crate::watch::Violation;
 
-pub use crate::operation::{Conditional, Key, StoredValue, Function, Operation, Step};
+pub use crate::operation::{Conditional, Function, Key, Operation, Step, StoredValue};
 
 /// The reason why an operation did not succeed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -232,7 +232,10 @@ mod tests {
         tally.end(5, CLIENT, 3, OK);
         assert_eq!(tally.first_open(CLIENT), Some(background), "a crash must still be able to end it");
         tally.end(6, CLIENT, background, OK);
-        assert_eq!((tally.ok, tally.first_open(CLIENT), tally.last_second(6)), (1, None, OutcomeCounts { ok: 1, failed: 0 }));
+        assert_eq!(
+            (tally.ok, tally.first_open(CLIENT), tally.last_second(6)),
+            (1, None, OutcomeCounts { ok: 1, failed: 0 })
+        );
     }
 
     #[test]

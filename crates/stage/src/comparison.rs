@@ -1,6 +1,6 @@
 //! Gives the boards of two compared runs one scale, so that equal amounts look equal.
 
-use netsplit_sim::scene::{GraphLevel, TrayContents, Board, Phase, Tracks, Tray};
+use netsplit_sim::scene::{Board, GraphLevel, Phase, Tracks, Tray, TrayContents};
 
 use crate::snapshot::Snapshot;
 

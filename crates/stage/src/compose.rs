@@ -279,7 +279,8 @@ fn cheapest_split(
             + 10.0 * need_for_height * (board.width / area.width).min(0.8)
             + if !is_wide && needs.width * 2.0 < board.width { 1.5 } else { 0.0 }
     };
-    let previous = options.previous_areas.filter(|it| it.board.is_some_and(|board| area.encloses(it.map.union(board))));
+    let previous =
+        options.previous_areas.filter(|it| it.board.is_some_and(|board| area.encloses(it.map.union(board))));
     let previous = previous.map(|Areas { map, board }| Split { map, board });
     let whole = Split { map: area, board: None };
     let (mut best, mut best_cost) =

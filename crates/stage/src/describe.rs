@@ -8,7 +8,7 @@ mod table;
 mod tracks;
 mod words;
 
-use netsplit_sim::scene::{BoardHeading, Board};
+use netsplit_sim::scene::{Board, BoardHeading};
 use netsplit_sim::text;
 
 pub(crate) use self::words::Words;

@@ -136,7 +136,11 @@ impl Painter<'_> {
             Fill::Partial(percent) => {
                 let done =
                     |cell: &Rect| Rect { width: cell.width * f64::from(percent.min(100)) / 100.0, ..*cell };
-                self.draw(Figure::Rects { rects: cells.iter().map(done).collect(), radius: 2.0 }, Some(color.at(0.4)), None);
+                self.draw(
+                    Figure::Rects { rects: cells.iter().map(done).collect(), radius: 2.0 },
+                    Some(color.at(0.4)),
+                    None,
+                );
                 self.draw(figure, None, Some(color.stroke(1.2).dashed()));
             }
             Fill::Hatched => {
@@ -237,7 +241,11 @@ impl Painter<'_> {
             MessageShape::Hexagon => self.polygon(corners(6), fill, stroke),
             MessageShape::Pill => self.fill(Rect::around(center, 16.0, 8.0), 4.0, color),
             MessageShape::Square | MessageShape::HollowSquare | MessageShape::TickSquare => {
-                self.draw(Figure::Rects { rects: vec![Rect::around(center, 9.0, 9.0)], radius: 1.5 }, fill, stroke);
+                self.draw(
+                    Figure::Rects { rects: vec![Rect::around(center, 9.0, 9.0)], radius: 1.5 },
+                    fill,
+                    stroke,
+                );
             }
         }
         if kind.shape == MessageShape::TickSquare {

@@ -49,6 +49,8 @@ pub use geometry::{Point, Rect, Size, point, rect};
 pub use legend::{LegendItem, MAX_LEGEND_ITEMS, SWATCH_SIZE, legend};
 pub use metrics::{Font, bold, regular};
 pub use netsplit_sim::network::DirectedLink;
-pub use picture::{Areas, MovedNode, PartitionLine, BoxPlace, NodePlace, Options, Picture, Spotlight, Target};
+pub use picture::{
+    Areas, BoxPlace, MovedNode, NodePlace, Options, PartitionLine, Picture, Spotlight, Target,
+};
 pub use shape::{Align, Color, Figure, Paint, Shape, Stroke};
 pub use snapshot::{Actor, InFlight, Link, LinkState, Partition, Snapshot, Status};

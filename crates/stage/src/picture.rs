@@ -212,8 +212,8 @@ pub struct Picture {
 
 impl Picture {
     pub fn areas(&self) -> Areas {
- Areas { map: self.map_area, board: self.board_area }
-}
+        Areas { map: self.map_area, board: self.board_area }
+    }
 
     /// Whether a line connects these nodes.
     pub fn has_line(&self, a: u32, b: u32) -> bool {

@@ -1,10 +1,10 @@
 //! The input to the layout: a system's scene, and what the engine knows about its nodes and links.
 
-use netsplit_sim::time::Nanos;
-use netsplit_sim::network::DirectedLink;
 use netsplit_sim::declare::MessageKind;
+use netsplit_sim::network::DirectedLink;
 use netsplit_sim::scene::overlay::RingOverlay;
 use netsplit_sim::scene::{Chip, Machine, Note, Scene, Tone};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Mark;
 
 use crate::shape::{Color, Stroke};
@@ -81,7 +81,10 @@ impl Snapshot {
     pub fn stack(&mut self, card: Actor, members: &[u32]) {
         self.stand_ins.extend(members.iter().map(|member| (*member, card.id)));
         for mut link in std::mem::take(&mut self.links) {
-            link.ends = DirectedLink { from: stand_in(&self.stand_ins, link.ends.from), to: stand_in(&self.stand_ins, link.ends.to) };
+            link.ends = DirectedLink {
+                from: stand_in(&self.stand_ins, link.ends.from),
+                to: stand_in(&self.stand_ins, link.ends.to),
+            };
             if link.ends.from != link.ends.to && !self.links.contains(&link) {
                 self.links.push(link);
             }

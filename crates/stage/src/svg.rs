@@ -52,7 +52,9 @@ fn write_polyline(data: &mut String, points: &[Point]) {
 pub fn path_data(figure: &Figure) -> String {
     let mut data = String::new();
     match figure {
-        Figure::Rects { rects: areas, radius } => areas.iter().for_each(|area| write_rect(&mut data, *area, *radius)),
+        Figure::Rects { rects: areas, radius } => {
+            areas.iter().for_each(|area| write_rect(&mut data, *area, *radius))
+        }
         Figure::Paths(paths) => paths.iter().for_each(|points| write_polyline(&mut data, points)),
         Figure::Text(..) => {}
     }

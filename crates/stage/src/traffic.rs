@@ -2,9 +2,9 @@
 
 mod selection;
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::network::DirectedLink;
 use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
 
 pub use self::selection::{Candidate, Choice, Selection};
 use crate::geometry::{Rect, point};
@@ -41,7 +41,8 @@ impl Traffic {
         let mut painter = Painter::new(snapshot, &spotlight);
         let candidate = |it: &InFlight| Candidate { ends: it.ends, sent: it.sent, is_stopped: it.is_lost };
         for choice in self.selection.choose(picture, &Vec::from_iter(messages.iter().map(candidate)), time) {
-            let message @ &InFlight { ends: DirectedLink { from, to }, ref value, is_lost, .. } = &messages[choice.index];
+            let message @ &InFlight { ends: DirectedLink { from, to }, ref value, is_lost, .. } =
+                &messages[choice.index];
             let Some(route) = self.routes.get_or_insert_with((from, to), || picture.route(from, to)) else {
                 continue;
             };

@@ -31,7 +31,9 @@ impl ClientHistory {
         for observation in observations {
             match &observation.kind {
                 ObservationKind::Invoke { operation, .. } => self.invoke(observation, operation),
-                ObservationKind::Complete { number, outcome, .. } => self.complete(observation, *number, outcome),
+                ObservationKind::Complete { number, outcome, .. } => {
+                    self.complete(observation, *number, outcome)
+                }
                 _ => {}
             }
         }

@@ -1,6 +1,6 @@
 //! Builds the [`Setup`] from which a system creates its cluster.
 
-use netsplit_parts::record::{ServerCount, NodeZone, Algorithm, Setup};
+use netsplit_parts::record::{Algorithm, NodeZone, ServerCount, Setup};
 use netsplit_parts::workload::Workload;
 use netsplit_sim::declare::{Settings, Value};
 use netsplit_sim::distribution::Distribution;

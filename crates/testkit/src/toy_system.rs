@@ -7,11 +7,11 @@
 use netsplit_parts::client::{Answer, ClientConfig, ClientMessage, Reply, Request, Route};
 use netsplit_parts::host::{Envelope, Hosted, Overview, hosted_cluster};
 use netsplit_parts::operations::{self, Model, Object};
-use netsplit_parts::record::{ServerCount, Algorithm, REPLICATION, Setup};
+use netsplit_parts::record::{Algorithm, REPLICATION, ServerCount, Setup};
 use netsplit_sim::Cluster;
 use netsplit_sim::declare::{Aspect, Kind, MessageKind, Param, Promise, Role, Shape};
 use netsplit_sim::digest::Digest;
-use netsplit_sim::history::{Conditional, Cause, Function, Operation, Step};
+use netsplit_sim::history::{Cause, Conditional, Function, Operation, Step};
 use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;

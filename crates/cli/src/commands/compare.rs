@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use clap::Args;
-use netsplit_lab::batch::compare::{PerRun, self, MetricComparison, Pair, SettingDifference};
+use netsplit_lab::batch::compare::{self, MetricComparison, Pair, PerRun, SettingDifference};
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::present::design::extend_report;
@@ -53,7 +53,10 @@ impl CompareArgs {
                 Experiment::open(&scenario).map_err(|problems| Failure::invalid_scenario(source, &problems))
             };
             let titles = PerRun { a: self.scenario.clone(), b: other.clone() };
-            return Ok((Pair { a: open(&self.scenario)?, b: open(other)?, titles: titles.clone() }, [titles.a, titles.b]));
+            return Ok((
+                Pair { a: open(&self.scenario)?, b: open(other)?, titles: titles.clone() },
+                [titles.a, titles.b],
+            ));
         }
         let mut scenario = self.load(&self.scenario)?;
         if let Some(algorithm) = &self.with {

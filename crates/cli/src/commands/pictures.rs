@@ -7,7 +7,7 @@ use clap::builder::PossibleValuesParser;
 use netsplit_lab::i18n::numbers::format_time;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::stage::{Size, describe_board};
-use netsplit_lab::teach::story::{StageSize, STAGE_SIZES, Still, representative_still, stills};
+use netsplit_lab::teach::story::{STAGE_SIZES, StageSize, Still, representative_still, stills};
 
 use crate::args::{Overrides, ScenarioArg};
 use crate::output_file::OutputFolder;

@@ -41,7 +41,8 @@ fn play(document: &Scenario, tamper: impl Fn(usize, &mut Scenario)) -> Attempt {
         let start = lesson::scenario_at_step(document, &lesson, index).expect("a reachable step");
         let mut experiment = Experiment::open(&start).expect("a valid run");
         experiment.seek_to_opening();
-        let mut end = lesson::solve(experiment, goal, &goal.solution).expect("a valid solution").experiment.scenario();
+        let mut end =
+            lesson::solve(experiment, goal, &goal.solution).expect("a valid solution").experiment.scenario();
         tamper(index, &mut end);
         record.start = Some(SavedRun::new(&opening, &start));
         record.end = Some(SavedRun::new(&opening, &end));

@@ -11,7 +11,9 @@ use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::aliases::Alias;
 use netsplit_protocols::operations::Object;
 use netsplit_protocols::parts::capabilities::Capabilities;
-use netsplit_protocols::registry::{ProductName, ServerCount, FormerMessage, self, Algorithm, IndexEntry, Preset, PresetValue};
+use netsplit_protocols::registry::{
+    self, Algorithm, FormerMessage, IndexEntry, Preset, PresetValue, ProductName, ServerCount,
+};
 use netsplit_protocols::systems::maelstrom;
 use netsplit_scenario::catalogue::{
     ActionDecl, AlgorithmDecl, Catalogue, FaultDecl, NodeCount, NodeUse, OPERATIONS, ParamDecl, ParamKind,
@@ -194,7 +196,7 @@ pub(super) fn declare_algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
 pub(super) fn product_names(algorithm: &Algorithm) -> ProductNames {
     let product = |product: &ProductName| ProductDecl {
         name: product.name.to_owned(),
-preset: product.preset.unwrap_or_default().to_owned(),
+        preset: product.preset.unwrap_or_default().to_owned(),
     };
     let alias = |alias: &Alias| AliasDecl {
         name: alias.name.to_owned(),

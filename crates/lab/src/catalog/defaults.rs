@@ -5,8 +5,8 @@ use netsplit_protocols::registry::{self, Algorithm, Hues};
 use netsplit_scenario::{
     Action, Distribution, Duration, Mode, Scenario, Transport, design, from_value, to_value,
 };
-use netsplit_sim::time::Nanos;
 use netsplit_sim::network;
+use netsplit_sim::time::Nanos;
 
 use crate::catalog::action_params::params_of;
 use crate::catalog::declarations::capabilities_of;

@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use netsplit_protocols::registry::{ServerCount, self, Algorithm};
+use netsplit_protocols::registry::{self, Algorithm, ServerCount};
 use netsplit_protocols::systems::design::params::{EndpointConfig, PrimaryConfig, StepConfig, StoreConfig};
 use netsplit_protocols::systems::design::{DESIGN, PART_KINDS, PURGE, PartKind};
 use netsplit_scenario::LazyAlgorithm;

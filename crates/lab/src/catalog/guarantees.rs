@@ -64,8 +64,9 @@ pub fn guarantees(pattern: &str, algorithm: &str) -> Vec<Guarantee> {
         }
         for (promise, point) in listed {
             let limits = if promise.promised { space.limits(promise, point) } else { Vec::new() };
-            let setting = |(index, ranges): &Limit| {
-                SettingCondition { param: space.axes[*index].param.id, condition: space.axes[*index].describe(algorithm, ranges) }
+            let setting = |(index, ranges): &Limit| SettingCondition {
+                param: space.axes[*index].param.id,
+                condition: space.axes[*index].describe(algorithm, ranges),
             };
             let mut assumptions: Vec<String> =
                 promise.assuming.iter().copied().map(text::condition_name).collect();

@@ -3,9 +3,9 @@
 
 use netsplit_scenario::catalogue::{Control, ParamDecl, ParamKind};
 use netsplit_scenario::{Distribution, Duration, ParamValue, to_value};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::{Kind, Param, Settings, Value};
-use netsplit_sim::distribution::{MixtureComponent, Distribution as SimDistribution};
+use netsplit_sim::distribution::{Distribution as SimDistribution, MixtureComponent};
+use netsplit_sim::time::Nanos;
 use serde_json::Value as Json;
 
 /// Converts a parameter to its catalog form, with untranslated texts and a suitable input control.
@@ -124,7 +124,13 @@ pub(crate) fn to_sim_distribution(distribution: &Distribution) -> SimDistributio
         Distribution::Exponential { mean } => SimDistribution::Exponential { mean: mean.0 },
         Distribution::Pareto { scale, shape } => SimDistribution::Pareto { scale: scale.0, shape: *shape },
         Distribution::Mixture { parts } => SimDistribution::Mixture(
-            parts.iter().map(|part| MixtureComponent { weight: part.weight, distribution: to_sim_distribution(&part.of) }).collect(),
+            parts
+                .iter()
+                .map(|part| MixtureComponent {
+                    weight: part.weight,
+                    distribution: to_sim_distribution(&part.of),
+                })
+                .collect(),
         ),
         Distribution::Empirical { quantiles } => {
             SimDistribution::Empirical(quantiles.iter().map(|quantile| quantile.0).collect())

@@ -1,6 +1,6 @@
 //! Describes the `byzantine` fault, and how many Byzantine servers a system tolerates.
 
-use netsplit_protocols::registry::{ServerCount, self, Algorithm};
+use netsplit_protocols::registry::{self, Algorithm, ServerCount};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::catalogue::{FaultDecl, TargetKind};
 use netsplit_scenario::twins::BYZANTINE;

@@ -7,11 +7,11 @@
 
 use netsplit_checker::{Call, Event};
 use netsplit_protocols::parts::common_params::sync_time;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Condition, Promise};
 use netsplit_sim::fault::{FaultKind, FaultType};
 use netsplit_sim::network::{Profile, Transport};
+use netsplit_sim::time::Nanos;
 
 use crate::check::clocks::clocks_wrong_from;
 use crate::check::delays::{added_delay, tolerance};

@@ -1,13 +1,13 @@
 //! The assumption that every guarantee makes: no more servers are Byzantine than the system's fault model tolerates.
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::fault::{FaultKind, Selector};
+use netsplit_sim::time::Nanos;
 
-use crate::run::recording::recorder::NoOpEntry;
 use crate::catalog::twins;
 use crate::run::experiment::Experiment;
+use crate::run::recording::recorder::NoOpEntry;
 use crate::run::timeline::entry::EntryKind;
 use crate::run::twins::has_twins;
 

@@ -1,9 +1,8 @@
 //! [`Checks`]: the questions that a frontend can ask about a run's correctness.
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::Condition;
+use netsplit_sim::time::Nanos;
 
-use crate::run::marks::EventMark;
 use crate::check::assumptions::broken_since;
 use crate::check::consistency::Consistency;
 use crate::check::explain::context::{WitnessContext, witness_context};
@@ -19,6 +18,7 @@ use crate::run::breakpoints::PromiseOutcome;
 use crate::run::checker::finding::Finding;
 use crate::run::checker::{OnlineChecker, ViolationMark};
 use crate::run::experiment::Experiment;
+use crate::run::marks::EventMark;
 use crate::run::recording::records::ViolationRecord;
 
 /// The grades and violations of an experiment. Returned by [`Experiment::checks`].
@@ -108,7 +108,11 @@ impl Checks<'_> {
 
     /// The consistency violations up to the frontier.
     pub fn violations(&self) -> Vec<EventMark> {
-        self.checker().violations().iter().map(|mark| EventMark { event: mark.event, time: mark.time }).collect()
+        self.checker()
+            .violations()
+            .iter()
+            .map(|mark| EventMark { event: mark.event, time: mark.time })
+            .collect()
     }
 
     /// The grade of each violation, in the order of [`Self::violations`].
@@ -160,7 +164,10 @@ impl Checks<'_> {
 
     /// When each invariant violation occurred.
     pub fn invariant_violation_marks(&self) -> Vec<EventMark> {
-        self.invariant_records().iter().map(|record| EventMark { event: record.event, time: record.time }).collect()
+        self.invariant_records()
+            .iter()
+            .map(|record| EventMark { event: record.event, time: record.time })
+            .collect()
     }
 
     /// The grade of each invariant violation.

@@ -5,13 +5,11 @@
 //! The *cursor* is the run's current position. The fields of the public structs are JSON keys, so their names
 //! are fixed: *asked* means sent, and *answered* means succeeded.
 
-use netsplit_checker::{CasResult, Call, Cause, Event, Outcome};
-use netsplit_sim::time::Nanos;
+use netsplit_checker::{Call, CasResult, Cause, Event, Outcome};
 use netsplit_sim::small;
+use netsplit_sim::time::Nanos;
 use serde::Serialize;
 
-use crate::run::experiment::statistics::OperationCounts;
-use crate::run::marks::{EventMark, Period};
 use crate::check::failures;
 use crate::check::liveness::find_stalls;
 use crate::check::models::ModelChecker;
@@ -19,6 +17,8 @@ use crate::i18n::numbers::format_decimal;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::bookmark::default_opening_time;
+use crate::run::experiment::statistics::OperationCounts;
+use crate::run::marks::{EventMark, Period};
 use crate::run::recording::stalls::long_wait_threshold;
 
 /// A stall (a period in which requests are pending and none succeeds) that delays at least this many new

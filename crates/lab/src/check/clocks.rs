@@ -5,12 +5,12 @@
 
 use netsplit_sim::declare::{Condition, Value};
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::time::{Nanos, MILLISECOND};
+use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::{NodeId, small};
 
-use crate::run::marks::Period;
 use crate::check::disruptions::{Disruption, Roles};
 use crate::run::experiment::Experiment;
+use crate::run::marks::Period;
 use crate::run::timeline::recovery::{fault_model, longest_timer};
 use crate::run::timeline::spans::FaultSpan;
 

@@ -6,7 +6,7 @@
 use netsplit_protocols::parts::common_params::service_time;
 use netsplit_sim::declare::Condition;
 use netsplit_sim::fault::FaultKind;
-use netsplit_sim::time::{Nanos, MILLISECOND};
+use netsplit_sim::time::{MILLISECOND, Nanos};
 
 use crate::check::assumptions::longest_delay;
 use crate::check::clocks::half_shortest_delay;

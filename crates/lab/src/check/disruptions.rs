@@ -5,11 +5,11 @@
 
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::fault_model::{Dependency, Harm};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::Condition;
 use netsplit_sim::fault::{Fault, FaultKind, FaultType, Selector, TargetKind};
 use netsplit_sim::small::{self, Set};
+use netsplit_sim::time::Nanos;
 
 use crate::check::byzantine;
 use crate::run::experiment::Experiment;

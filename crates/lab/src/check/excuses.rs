@@ -4,13 +4,12 @@
 //! on. The period ends once the system has had time to recover. Overload, a wait for an operator and the loss of too many
 //! disks give grace periods too.
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::Condition;
 use netsplit_sim::fault::{FaultKind, FaultType};
 use netsplit_sim::small::{self, Set};
+use netsplit_sim::time::Nanos;
 
-use crate::run::marks::Period;
 use crate::check::byzantine;
 use crate::check::clocks::{clocks_wrong_from, slow_timer_periods};
 use crate::check::disruptions::{
@@ -18,6 +17,7 @@ use crate::check::disruptions::{
 };
 use crate::check::remedy::operator_waits;
 use crate::run::experiment::Experiment;
+use crate::run::marks::Period;
 use crate::run::timeline::recovery::{aftermath, recovery_time};
 use crate::run::timeline::spans::{NEVER, effective_actions};
 

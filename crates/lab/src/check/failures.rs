@@ -1,12 +1,12 @@
 //! Says why requests failed: because the system was still starting, or while faults were active.
 
-use netsplit_sim::time::Nanos;
 use netsplit_checker::Cause;
 use netsplit_protocols::registry::{self, Algorithm, Leader};
+use netsplit_sim::time::Nanos;
 use serde::Serialize;
 
-use crate::run::marks::Period;
 use crate::run::experiment::Experiment;
+use crate::run::marks::Period;
 use crate::run::recording::metrics::OperationMetrics;
 use crate::run::recording::records::LogEvent;
 use crate::run::timeline::leader::leader_at;

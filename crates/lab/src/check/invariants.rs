@@ -5,11 +5,10 @@
 //! that the system depends on.
 
 use netsplit_protocols::registry::Invariant;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::{Aspect, Condition};
+use netsplit_sim::time::Nanos;
 use serde::Serialize;
 
-use crate::run::marks::EventMark;
 use crate::check::assumptions::broken_since;
 use crate::check::grade::{Grade, grade_violation};
 use crate::check::models::is_read_model;
@@ -19,6 +18,7 @@ use crate::check::{byzantine, watched};
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::{self, translate};
 use crate::run::experiment::Experiment;
+use crate::run::marks::EventMark;
 use crate::run::monitors::lost_writes::{ACKED_WRITES_SURVIVE, DURABLE, occurred_at};
 use crate::run::monitors::unreachable_keys::EVERY_KEY_REACHED;
 use crate::run::recording::records::ViolationRecord;

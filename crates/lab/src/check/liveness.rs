@@ -8,12 +8,10 @@
 //! The *cursor* is the run's current position.
 
 use netsplit_checker::{Event, Outcome};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::{Aspect, Promise};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::{NodeId, small};
 
-use crate::run::experiment::statistics::OperationCounts;
-use crate::run::marks::{Period, EventMark};
 use crate::check::assumptions::{backend_fails_from, is_too_slow_or_lossy};
 use crate::check::excuses::{
     Failure, GracePeriod, fault_grace_periods, grace_periods, overloads, serving_roles,
@@ -22,7 +20,9 @@ use crate::check::grade::Grade;
 use crate::check::promises::{Evidence, Gist};
 use crate::i18n::numbers::{format_duration, format_time};
 use crate::i18n::text::translate;
+use crate::run::experiment::statistics::OperationCounts;
 use crate::run::experiment::{Experiment, Options};
+use crate::run::marks::{EventMark, Period};
 use crate::run::recording::stalls::{MAX_RETRY_GAP, StallTracker};
 use crate::run::timeline::faults::effective_faults;
 use crate::run::timeline::recovery::{MIN_RECOVERY_TIME, recovery_time};
@@ -315,7 +315,9 @@ fn long_stall_evidence(
         );
     }
     let records = experiment.instance().history().records();
-    let invocation = first.first_invoke.map(|invoke| EventMark { event: records[invoke].event, time: records[invoke].time });
+    let invocation = first
+        .first_invoke
+        .map(|invoke| EventMark { event: records[invoke].event, time: records[invoke].time });
     Some(Evidence {
         count,
         excused: excuse_id.is_some(),

@@ -15,14 +15,13 @@ use netsplit_checker::session::{self, Guarantee, Undecidable, Verdict};
 use netsplit_checker::staleness::{self, Loss, LostUpdate, Replica, UpdateScope};
 use netsplit_checker::versions::Order;
 use netsplit_checker::witness::witness;
-use netsplit_checker::{CasResult, Call, Event, History, Outcome, Record, linear, sequential};
+use netsplit_checker::{Call, CasResult, Event, History, Outcome, Record, linear, sequential};
 use netsplit_protocols::operations;
 use netsplit_protocols::registry::Needs;
 use netsplit_sim::fault::FaultType;
 use netsplit_sim::small;
 use netsplit_sim::view::StoredData;
 
-use crate::run::marks::EventMark;
 use crate::check::disruptions::disruptions;
 use crate::check::latest_values::has_latest_values;
 use crate::check::needed_operations::require;
@@ -30,6 +29,7 @@ use crate::check::promises::{Evidence, Gist};
 use crate::i18n::numbers::{format_duration, format_time};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
+use crate::run::marks::EventMark;
 use crate::run::monitors::DURABLE;
 use crate::run::monitors::loss_log::{Access, MissingValue, losses_at_cursor};
 use crate::run::monitors::survivors::stored_data;
@@ -235,7 +235,9 @@ impl<'a> ModelChecker<'a> {
         for (index, record) in self.records.iter().enumerate() {
             match record.entry {
                 Event::Invoke(Call::Write { .. } | Call::Cas { .. }) => is_write[index] = true,
-                Event::Complete { invoke, outcome: Outcome::Ok(result) } if CasResult::decode(result) == CasResult::Mismatch => {
+                Event::Complete { invoke, outcome: Outcome::Ok(result) }
+                    if CasResult::decode(result) == CasResult::Mismatch =>
+                {
                     is_write[invoke] &= !matches!(self.history.call(record), Some(Call::Cas { .. }));
                 }
                 _ => {}

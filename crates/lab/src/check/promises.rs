@@ -11,11 +11,10 @@
 //! The *cursor* is the run's current position.
 
 use netsplit_protocols::operations::Object;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::{Aspect, Condition, Promise};
+use netsplit_sim::time::Nanos;
 use serde::{Serialize, Serializer};
 
-use crate::run::marks::EventMark;
 use crate::catalog::ids::StringId;
 use crate::check::assumptions::is_broken_at;
 use crate::check::grade::{Grade, severity};
@@ -32,6 +31,7 @@ use crate::run::checker::objects::{
     IsolationResult, ObjectCheckers, implied_isolation_results, weaker_isolation_results,
 };
 use crate::run::experiment::Experiment;
+use crate::run::marks::EventMark;
 use crate::run::monitors::lost_writes::{ACKED_WRITES_SURVIVE, DURABLE};
 
 /// The default number of search steps for each model, which takes about a second at most.
@@ -409,7 +409,8 @@ fn check_weaker_isolation_levels(
     let records = experiment.instance().history().records();
     let grade_level = |level: IsolationResult| {
         // A violation is dated at the last completion in its witness.
-        let first = level.last.map(|record| EventMark { event: records[record].event, time: records[record].time });
+        let first =
+            level.last.map(|record| EventMark { event: records[record].event, time: records[record].time });
         let time = first.map_or_else(String::new, |EventMark { time, .. }| format_time(time));
         let args = [("count", level.count.to_string()), ("names", level.anomaly_names), ("time", time)];
         let message_id = match level.count {

@@ -3,9 +3,9 @@
 use netsplit_scenario::Action;
 use serde::Serialize;
 
-use crate::run::marks::Period;
 use crate::i18n::text;
 use crate::run::experiment::Experiment;
+use crate::run::marks::Period;
 
 /// The step that an operator has to take before the system can serve requests again.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

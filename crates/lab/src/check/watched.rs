@@ -3,8 +3,8 @@
 //! A system's *watch* is its code that checks the invariants after each event. If it finds a violation while such a
 //! condition does not hold, it marks that violation as excused.
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::Condition;
+use netsplit_sim::time::Nanos;
 
 use crate::i18n::text::condition_name;
 use crate::run::experiment::Experiment;

@@ -158,8 +158,8 @@ pub fn series_unit(algorithm: &Algorithm, series: &Series) -> String {
 
 /// Returns the name of a timeline lane, falling back to the name of the series with the same id.
 pub(crate) fn lane(algorithm: &Algorithm, id: &str) -> String {
- let of_series = || find(algorithm, &format!("series-{}", slug(id)));
- find(algorithm, &format!("lane-{}", slug(id))).or_else(of_series).unwrap_or_default()
+    let of_series = || find(algorithm, &format!("series-{}", slug(id)));
+    find(algorithm, &format!("lane-{}", slug(id))).or_else(of_series).unwrap_or_default()
 }
 
 /// Returns a plot's labels: the y axis, the x axis, and the theoretical curve.

@@ -6,11 +6,11 @@ use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::NodeId;
 use netsplit_sim::view::{Detail, Item};
 
-use crate::present::frame::FactFrame;
-use crate::i18n::labeled::Labeled;
 use crate::catalog::ids::StringId;
 use crate::check::design::with_part_title;
+use crate::i18n::labeled::Labeled;
 use crate::i18n::{labels, text};
+use crate::present::frame::FactFrame;
 use crate::present::presenter::presenter;
 use crate::run::breakpoints::evaluate::fact_value;
 use crate::run::breakpoints::{COMMON_METRICS, PromiseOutcome};
@@ -28,8 +28,9 @@ fn with_instance_name(instance: &Instance, label: String) -> String {
 
 /// Returns the id of each metric that a breakpoint can watch: the common ones, then each instance's.
 pub fn metric_choices(experiment: &Experiment) -> Vec<Labeled<String>> {
-    let mut choices =
-        COMMON_METRICS.map(|id| Labeled { value: id.to_owned(), label: text::translate(&format!("metric-{id}"), &[]) }).to_vec();
+    let mut choices = COMMON_METRICS
+        .map(|id| Labeled { value: id.to_owned(), label: text::translate(&format!("metric-{id}"), &[]) })
+        .to_vec();
     for instance in experiment.instances() {
         let algorithm = instance.algorithm();
         let simulation = instance.numbering.simulation_in(experiment.simulation.as_ref());
@@ -44,7 +45,10 @@ pub fn metric_choices(experiment: &Experiment) -> Vec<Labeled<String>> {
         for series in algorithm.series.iter().filter(|series| is_available(series.id)) {
             let (label, unit) = (labels::series(algorithm, series), labels::series_unit(algorithm, series));
             let label = if unit.is_empty() { label } else { format!("{label} ({unit})") };
-            choices.push(Labeled { value: instance.qualify(series.id), label: with_instance_name(instance, label) });
+            choices.push(Labeled {
+                value: instance.qualify(series.id),
+                label: with_instance_name(instance, label),
+            });
         }
     }
     choices
@@ -118,5 +122,7 @@ pub fn fact_choices(experiment: &Experiment, node: u32) -> Vec<FactFrame> {
         _ => None,
     });
     let labels = ["state".to_owned(), "caption".to_owned()].into_iter().chain(fact_labels);
-    labels.filter_map(|label| fact_value(experiment, node, &label).map(|value| FactFrame { label, value })).collect()
+    labels
+        .filter_map(|label| fact_value(experiment, node, &label).map(|value| FactFrame { label, value }))
+        .collect()
 }

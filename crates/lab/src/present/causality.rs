@@ -7,12 +7,11 @@
 //! nested instance have numbers from 10¹² on, so numbers give the order of events only within one instance.
 
 use netsplit_checker::Event;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::small::{self, Set};
-use netsplit_sim::trace::{NO_EVENT, Kind};
+use netsplit_sim::time::Nanos;
+use netsplit_sim::trace::{Kind, NO_EVENT};
 use serde::Serialize;
 
-use crate::run::marks::EventMark;
 use crate::catalog::ids::EventKind;
 use crate::catalog::ids::StringId;
 use crate::check::grade::Grade;
@@ -20,6 +19,7 @@ use crate::check::promises::check_one;
 use crate::i18n::text::translate;
 use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
+use crate::run::marks::EventMark;
 use crate::run::monitors::DURABLE;
 use crate::run::recording::records::LogEvent;
 use crate::run::time_travel::replay::Replay;
@@ -185,14 +185,21 @@ pub fn key_event(experiment: &Experiment) -> Option<KeyEvent> {
         Some(KeyEvent { event, reason: translate("why-lost-write", &[]) })
     };
     let latest = |marks: Vec<EventMark>| marks.iter().rposition(|mark| mark.event <= now);
-    let anomaly = || checks.finding(latest(checks.violations())?).map(|it| KeyEvent { event: it.event, reason: it.sentence });
+    let anomaly = || {
+        checks
+            .finding(latest(checks.violations())?)
+            .map(|it| KeyEvent { event: it.event, reason: it.sentence })
+    };
     let invariant = || {
         checks
             .invariant_violation(latest(checks.invariant_violation_marks())?)
             .map(|it| KeyEvent { event: it.event, reason: it.sentence })
     };
     let notable = || {
-        Some(KeyEvent { event: recent_notable_event(experiment).or_else(|| Some(completions().next_back()?.1))?, reason: String::new() })
+        Some(KeyEvent {
+            event: recent_notable_event(experiment).or_else(|| Some(completions().next_back()?.1))?,
+            reason: String::new(),
+        })
     };
     lost_write().or_else(anomaly).or_else(invariant).or_else(notable)
 }

@@ -6,8 +6,8 @@ use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::systems::maelstrom::text::displayable;
 use netsplit_protocols::systems::maelstrom::{Journal, LogLine, NodeCrash, Testbed, Transfer};
 use netsplit_scenario::MessageName;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::Simulation;
+use netsplit_sim::time::Nanos;
 
 pub use netsplit_protocols::systems::maelstrom::interpreter::{CrashKind, Level, Location};
 

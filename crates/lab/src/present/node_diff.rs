@@ -6,7 +6,10 @@ use serde::Serialize;
 
 use crate::i18n::text::translate;
 use crate::present::event_log::SentenceParts;
-use crate::present::frame::{TreeRowFrame, TableRowFrame, QueueFrame, TableFrame, TreeFrame, WritesFrame, CellFrame, NodeFrame, inspect_node};
+use crate::present::frame::{
+    CellFrame, NodeFrame, QueueFrame, TableFrame, TableRowFrame, TreeFrame, TreeRowFrame, WritesFrame,
+    inspect_node,
+};
 use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
@@ -122,10 +125,11 @@ fn labeled_values(frame: &NodeFrame) -> Vec<(String, String)> {
     let mut values = vec![(translate("field-state", &[]), state), (String::new(), frame.caption.clone())];
     values.extend(frame.facts.iter().map(|fact| (fact.label.clone(), fact.value.clone())));
     if !frame.cells.is_empty() {
-        let cells = frame
-            .cells
-            .iter()
-            .map(|CellFrame { label, is_committed: committed, .. }| if *committed { label.clone() } else { format!("({label})") });
+        let cells = frame.cells.iter().map(
+            |CellFrame { label, is_committed: committed, .. }| {
+                if *committed { label.clone() } else { format!("({label})") }
+            },
+        );
         let cells_title = &frame.cells_title;
         let cells_label =
             if cells_title.is_empty() { translate("field-log", &[]) } else { cells_title.clone() };
@@ -135,7 +139,10 @@ fn labeled_values(frame: &NodeFrame) -> Vec<(String, String)> {
         values.push((translate("field-queue", &[]), format!("{busy} + {waiting}")));
     }
     for TableFrame { title, rows } in &frame.tables {
-        values.extend(rows.iter().map(|TableRowFrame { label, value, .. }| (format!("{title}: {label}"), value.clone())));
+        values.extend(
+            rows.iter()
+                .map(|TableRowFrame { label, value, .. }| (format!("{title}: {label}"), value.clone())),
+        );
     }
     for TreeFrame { title, rows } in &frame.trees {
         let mut path: Vec<&str> = Vec::new();

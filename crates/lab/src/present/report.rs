@@ -5,12 +5,10 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_sim::time::Nanos;
 use netsplit_on_demand::{on_demand, part};
+use netsplit_sim::time::Nanos;
 use serde::Serialize;
 
-use crate::run::timeline::LeaderHit;
-use crate::run::marks::EventMark;
 use crate::catalog::declarations::ENGINE_SEMANTICS;
 use crate::check::assumptions::describe_unmet_assumption;
 use crate::check::grade::Grade;
@@ -22,10 +20,12 @@ use crate::present::design::part_verdicts;
 use crate::present::event_log::sentences::{LabelStyle, timeline_entry_label};
 use crate::run::design::graded_members;
 use crate::run::experiment::Experiment;
+use crate::run::marks::EventMark;
 use crate::run::monitors::lost_writes::series_values;
 use crate::run::recording::latency::Latency;
 use crate::run::recording::metrics::Operations;
 use crate::run::recording::write_outage::WriteOutage;
+use crate::run::timeline::LeaderHit;
 
 /// The maximum length of [`Verdict::witness`].
 const MAX_WITNESS_OPERATIONS: usize = 40;

@@ -12,7 +12,9 @@ use netsplit_sim::{NodeId, Simulation, node, small};
 use serde_json::Value;
 
 use crate::catalog::action_params::{accepts_target, is_kubectl_kind};
-use crate::catalog::manifest::{CapacityWarning, MAX_LISTED, Manifest, Note, Redactor, SKIP_VALIDATION, list};
+use crate::catalog::manifest::{
+    CapacityWarning, MAX_LISTED, Manifest, Note, Redactor, SKIP_VALIDATION, list,
+};
 use crate::i18n::text::translate;
 use crate::run::setup::{node_index, part_name};
 
@@ -202,7 +204,9 @@ fn cluster_warnings(manifest: &Manifest, system: &System) -> Vec<String> {
         warnings.push(format!("system.params.{id}: {}", translate("manifest-replaces", &[])));
     }
     let shortages = on_demand!(part::MANIFEST, Manifest::capacity_warnings(manifest, system));
-    warnings.extend(shortages.iter().map(|CapacityWarning { field, sentence: text }| format!("system.{field}: {text}")));
+    warnings.extend(
+        shortages.iter().map(|CapacityWarning { field, sentence: text }| format!("system.{field}: {text}")),
+    );
     warnings
 }
 

@@ -7,7 +7,7 @@
 //! to it.
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_protocols::registry::{ServerCount, Algorithm};
+use netsplit_protocols::registry::{Algorithm, ServerCount};
 use netsplit_scenario::design::DesignNodes;
 use netsplit_scenario::{Problems, Scenario};
 use netsplit_sim::Simulation;

@@ -5,13 +5,13 @@
 
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::workload::{Arrivals, Workload};
-use netsplit_protocols::registry::{ServerCount, NodeZone, self, Algorithm, Setup};
+use netsplit_protocols::registry::{self, Algorithm, NodeZone, ServerCount, Setup};
 use netsplit_scenario::document::MessageLatencies;
 use netsplit_scenario::{
     Distribution, Mode, Params, Problem, ProblemMessage, Problems, Scenario, System, Transport,
 };
 use netsplit_sim::declare::{MessageKind, Settings};
-use netsplit_sim::network::{DirectedLink, self, LatencyOverride, Network, Profile};
+use netsplit_sim::network::{self, DirectedLink, LatencyOverride, Network, Profile};
 use netsplit_sim::small::Map;
 use netsplit_sim::{NodeId, Simulation};
 
@@ -62,7 +62,9 @@ pub(crate) fn system_setup(scenario: &Scenario, algorithm: &'static Algorithm) -
         network: build_network(scenario, &|_| None),
         // Zone 0 is for the nodes that the scenario assigns to no zone.
         zones: zones
-            .flat_map(|(index, zone)| zone.nodes.iter().map(move |node| NodeZone { node: node.clone(), zone: index as u16 + 1 }))
+            .flat_map(|(index, zone)| {
+                zone.nodes.iter().map(move |node| NodeZone { node: node.clone(), zone: index as u16 + 1 })
+            })
             .collect(),
         workload: build_workload(scenario),
     }
@@ -169,7 +171,8 @@ fn latency_overrides(latencies: &MessageLatencies, system: &System) -> Vec<Laten
     let Some(algorithm) = registry::find(&system.pattern, &system.algorithm) else { return Vec::new() };
     let override_for = |(kind, message): (u8, &MessageKind)| {
         let by_former_name = || {
-            let old_name = &algorithm.former.iter().find(|former| former.successor == Some(message.label))?.name;
+            let old_name =
+                &algorithm.former.iter().find(|former| former.successor == Some(message.label))?.name;
             latencies.get(*old_name)
         };
         let latency = latencies.get(message.label).or_else(by_former_name)?;

@@ -75,7 +75,9 @@ pub(super) fn with_other_twins(experiment: &Experiment) -> Option<Experiment> {
         reopened.seek(experiment.now());
     }
     let renumber = |mut breakpoint: Breakpoint| {
-        if let StopCondition::Event { node: Some(node), .. } | StopCondition::Fact { node, .. } = &mut breakpoint.at {
+        if let StopCondition::Event { node: Some(node), .. } | StopCondition::Fact { node, .. } =
+            &mut breakpoint.at
+        {
             *node = node_index(reopened.simulation.as_ref(), &experiment.node_name(*node))?;
         }
         Some(breakpoint)

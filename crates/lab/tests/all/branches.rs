@@ -1,8 +1,8 @@
 //! Editing the past creates a branch. The old timeline is kept, and a link carries both.
 
-use netsplit_lab::run::branches::Edited;
 use netsplit_lab::catalog::declarations::{catalog, owned_catalog};
 use netsplit_lab::catalog::defaults::default_scenario;
+use netsplit_lab::run::branches::Edited;
 use netsplit_lab::run::experiment::bookmark::matches_saved_hash;
 use netsplit_lab::scenario::{Decoded, Duration, Fault, Operation, Scenario, Seed, Target};
 use netsplit_lab::{Branches, Experiment, SeekTarget, capabilities_of, scenario};

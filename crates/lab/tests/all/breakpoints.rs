@@ -37,8 +37,12 @@ fn a_saved_breakpoint_still_matches_a_state_by_its_former_wording() {
     let mut scenario = default_scenario("eventual_consistency", "epidemics");
     scenario.duration = Duration(END);
     let mut experiment = Experiment::open(&scenario).expect("valid");
-    let mut stops_at =
-        |state: &str| stops(&mut experiment, StopCondition::Fact { node: 1, label: "state".to_owned(), value: state.to_owned() });
+    let mut stops_at = |state: &str| {
+        stops(
+            &mut experiment,
+            StopCondition::Fact { node: 1, label: "state".to_owned(), value: state.to_owned() },
+        )
+    };
     let expected = stops_at("Spreading");
     assert!(!expected.is_empty());
     assert_eq!(stops_at("Spreads it"), expected);
@@ -60,10 +64,11 @@ fn a_run_stops_at_times_events_and_messages() {
     assert_eq!(experiment.trace_hash(), reference.trace_hash(), "breakpoints must not change the run");
     // The crash stops the run at its start and its end, and does so again on a second pass.
     for _ in 0..2 {
-        let faults: Vec<u64> = stops(&mut experiment, StopCondition::Event { kind: "fault".to_owned(), node: None })
-            .iter()
-            .map(|stop| stop.1)
-            .collect();
+        let faults: Vec<u64> =
+            stops(&mut experiment, StopCondition::Event { kind: "fault".to_owned(), node: None })
+                .iter()
+                .map(|stop| stop.1)
+                .collect();
         assert_eq!(faults, [3_000_000_000, 4_000_000_000]);
     }
     let notable: Vec<(u64, u64)> = reference
@@ -74,7 +79,10 @@ fn a_run_stops_at_times_events_and_messages() {
         .map(|entry| (entry.event, entry.time))
         .collect();
     assert!(!notable.is_empty());
-    assert_eq!(stops(&mut experiment, StopCondition::Event { kind: "notable".to_owned(), node: None }), notable);
+    assert_eq!(
+        stops(&mut experiment, StopCondition::Event { kind: "notable".to_owned(), node: None }),
+        notable
+    );
     let starts = stops(&mut experiment, StopCondition::Event { kind: "start".to_owned(), node: Some(0) });
     // Only the restart counts, because the initial start precedes the cursor.
     assert_eq!(starts.iter().map(|stop| stop.1).collect::<Vec<_>>(), [4_000_000_000]);
@@ -102,7 +110,10 @@ fn a_condition_stops_the_run_when_it_becomes_true() {
     let mut experiment = raft();
     let leader_times: Vec<u64> = (0..5)
         .flat_map(|node| {
-            stops(&mut experiment, StopCondition::Fact { node, label: "state".to_owned(), value: "Leader".to_owned() })
+            stops(
+                &mut experiment,
+                StopCondition::Fact { node, label: "state".to_owned(), value: "Leader".to_owned() },
+            )
         })
         .map(|stop| stop.1)
         .collect();
@@ -120,13 +131,21 @@ fn a_condition_stops_the_run_when_it_becomes_true() {
         },
         elected
     );
-    let crashed = stops(&mut experiment, StopCondition::Fact { node: 0, label: "state".to_owned(), value: "crashed".to_owned() });
+    let crashed = stops(
+        &mut experiment,
+        StopCondition::Fact { node: 0, label: "state".to_owned(), value: "crashed".to_owned() },
+    );
     assert_eq!(crashed.iter().map(|stop| stop.1).collect::<Vec<_>>(), [3_000_000_000]);
     // A metric is evaluated at each sample, and stops the run only when it crosses the threshold.
-    let crossings = stops(&mut experiment, StopCondition::Metric { id: "ok".to_owned(), above: true, threshold: 40.5 });
+    let crossings =
+        stops(&mut experiment, StopCondition::Metric { id: "ok".to_owned(), above: true, threshold: 40.5 });
     assert_eq!(crossings.len(), 1);
     // The event budget of each call does not affect where the run stops.
-    experiment.stop_conditions_mut().set_breakpoints(vec![Breakpoint::new(StopCondition::Metric { id: "ok".to_owned(), above: true, threshold: 40.5 })]);
+    experiment.stop_conditions_mut().set_breakpoints(vec![Breakpoint::new(StopCondition::Metric {
+        id: "ok".to_owned(),
+        above: true,
+        threshold: 40.5,
+    })]);
     experiment.seek(0);
     let mut stopped = Vec::new();
     while !experiment.finished() {

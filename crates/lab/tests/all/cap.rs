@@ -1,6 +1,6 @@
 //! Measures the consistency and availability that a partition costs, in systems where the answer is known.
 
-use netsplit_lab::batch::cap::{RequestTotals, CapAnalysis, Measurement};
+use netsplit_lab::batch::cap::{CapAnalysis, Measurement, RequestTotals};
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::{Experiment, GivenUp};
 use netsplit_testkit::stories::story;

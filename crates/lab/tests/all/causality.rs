@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_lab::run::marks::Period;
 use netsplit_lab::Experiment;
 use netsplit_lab::present::causality;
-use netsplit_lab::present::spacetime::{VectorEntry, ClockSample, 
-    EventDot, LogicalTime, SpaceTime, SpaceTimeBuilder, lane_index, space_time,
+use netsplit_lab::present::spacetime::{
+    ClockSample, EventDot, LogicalTime, SpaceTime, SpaceTimeBuilder, VectorEntry, lane_index, space_time,
 };
+use netsplit_lab::run::marks::Period;
 use netsplit_lab::scenario::{Duration, Fault, Scenario, Target};
 use netsplit_testkit::stories::busy_scenario;
 use netsplit_testkit::{sample, systems};
@@ -160,7 +160,9 @@ fn lanes_show_downtime_pauses_and_clocks() {
         assert_eq!((lane.started, lane_index(&diagram.lanes, lane.node)), (Some(0), index), "{}", lane.name);
         assert_eq!(lane.down, [Period { from: 800_000_000, to: 1_100_000_000 }], "{}", lane.name);
         assert_eq!(lane.paused, [Period { from: 1_500_000_000, to: 1_700_000_000 }], "{}", lane.name);
-        assert!(lane.clock.iter().all(|ClockSample { time, reading }| time == reading) && lane.clock.len() == 9);
+        assert!(
+            lane.clock.iter().all(|ClockSample { time, reading }| time == reading) && lane.clock.len() == 9
+        );
     }
     let partial = space_time(&experiment, 900_000_000, 1_600_000_000, usize::MAX);
     assert_eq!(partial.lanes[0].down, [Period { from: 900_000_000, to: 1_100_000_000 }]);

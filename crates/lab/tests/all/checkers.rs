@@ -1,10 +1,10 @@
 //! Runs the checkers on scenarios that are known to keep or to violate their guarantees.
 
-use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::check::promises;
 use netsplit_lab::check::promises::{CheckResult, DEFAULT_STEP_BUDGET};
 use netsplit_lab::i18n::text;
 use netsplit_lab::run::checker::needs_object_checkers;
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::scenario::{self, Duration, Fault, LinkName, Operation, Scenario, Target};
 use netsplit_lab::{Experiment, Grade, gallery};
 use netsplit_sim::declare::Aspect;
@@ -190,7 +190,9 @@ fn liveness_violations_are_counted_and_excused_only_by_broken_assumptions() {
     let no_majority = raft(60, vec![apart, cut]);
     assert_eq!((no_majority.grade, no_majority.number), (Grade::AssumptionBroken, 1), "{no_majority:?}");
     assert!(
-        no_majority.first.is_some_and(|EventMark { time, .. }| (4_500_000_000..7_000_000_000).contains(&time)),
+        no_majority
+            .first
+            .is_some_and(|EventMark { time, .. }| (4_500_000_000..7_000_000_000).contains(&time)),
         "{no_majority:?}"
     );
     let timers = |min: &str, max: &str, heartbeat: &str| {

@@ -4,7 +4,7 @@ use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::present::stage::{background_kinds, plain_legend};
 use netsplit_lab::scenario::{Scenario, read};
 use netsplit_lab::stage::{Actor, Figure, LinkState, Point, Shape};
-use netsplit_lab::teach::story::{StageSize, STAGE_SIZES, Still, representative_still};
+use netsplit_lab::teach::story::{STAGE_SIZES, StageSize, Still, representative_still};
 use netsplit_lab::{Experiment, gallery};
 use serde_json::{Value, json};
 
@@ -98,7 +98,9 @@ fn compared_runs_draw_their_queues_at_one_scale() {
     // A tray's squares are the only shape with many rectangles.
     let square_size = |still: &Still| {
         let size = |shape: &Shape| match &shape.figure {
-            Figure::Rects { rects: squares, .. } => Some((squares.len(), squares.first()?.width.round() as u32)),
+            Figure::Rects { rects: squares, .. } => {
+                Some((squares.len(), squares.first()?.width.round() as u32))
+            }
             _ => None,
         };
         still.picture(680.0, 400.0).board.iter().filter_map(size).max().expect("a queue").1

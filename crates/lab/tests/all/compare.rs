@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use netsplit_checker::Event;
-use netsplit_lab::batch::compare::{PerRun, Pair};
+use netsplit_lab::batch::compare::{Pair, PerRun};
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::run::branches::compared_scenario;
 use netsplit_lab::scenario::{Branch, Compare, Distribution, Duration, Fault, Mode, Scenario, Target};
@@ -209,7 +209,8 @@ fn runs_diverge_at_a_fault_that_only_one_has() {
     assert_eq!((linearizable.a, linearizable.b), (Some(Grade::Kept), Some(Grade::Kept)));
     let PerRun { a, .. } = pair.comparison().curves();
     assert!(
-        a.windows(2).all(|adjacent| adjacent[0].latency_ms <= adjacent[1].latency_ms && adjacent[0].share <= adjacent[1].share)
+        a.windows(2).all(|adjacent| adjacent[0].latency_ms <= adjacent[1].latency_ms
+            && adjacent[0].share <= adjacent[1].share)
             && a.len() > 90
     );
 }

@@ -1,9 +1,9 @@
 //! For runs that are easy to misread, `explain` names the rule that decided them. The runs are in `tests/explain`.
 
-use netsplit_sim::time::Nanos;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{Scenario, read};
 use netsplit_lab::teach::explanation::{Question, explain};
+use netsplit_sim::time::Nanos;
 use netsplit_testkit::documents::{advance, open_scenario};
 use netsplit_testkit::{for_each_in_parallel, sample};
 use serde_json::json;

@@ -1,12 +1,12 @@
 //! Designs: several systems in one run, built from documents.
 
-use netsplit_lab::run::branches::Edited;
 use netsplit_lab::batch::compare::Pair;
 use netsplit_lab::batch::search::{Query, Search, goals, shrink};
 use netsplit_lab::batch::sweep;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::present::design::{self, PartReport, design_report, extend_report};
 use netsplit_lab::present::report::full_report;
+use netsplit_lab::run::branches::Edited;
 use netsplit_lab::run::design::part_leader;
 use netsplit_lab::scenario::{Duration, Fault, Target};
 use netsplit_lab::teach::counterexample::explain;
@@ -208,7 +208,8 @@ fn parts_follow_edits_and_branches() {
     let (main, main_hash) = (branches.current_id(), branches.current().trace_hash());
 
     branches.current_mut().seek(5 * SECOND);
-    let Edited { result: fault, .. } = branches.edit(|experiment| experiment.inject(crash("db.leader"))).expect("valid");
+    let Edited { result: fault, .. } =
+        branches.edit(|experiment| experiment.inject(crash("db.leader"))).expect("valid");
     let kept = branches.current().part("db").expect("a part").frontier();
     assert!((1..=5 * SECOND).contains(&kept), "the replay is rewound, not rebuilt: {kept}");
     assert_parts_replay_exactly(branches.current_mut(), 7 * SECOND);

@@ -1,7 +1,7 @@
 //! Checks the global information in a frame: the owner of a hot key, and the sides of a partition.
 
-use netsplit_lab::present::frame::{QueueFrame, BadgeFrame};
 use netsplit_lab::catalog::declarations::owned_catalog;
+use netsplit_lab::present::frame::{BadgeFrame, QueueFrame};
 use netsplit_lab::present::spacetime::{ArrowPath, HeldPeriod, space_time};
 use netsplit_lab::scenario::{self, Action, Duration, Fault, Target};
 use netsplit_lab::{Experiment, Frame, default_scenario, gallery};
@@ -28,8 +28,9 @@ fn a_hot_key_is_marked_on_the_node_that_serves_it() {
         let marked = hot_key_badges(&frame);
         let [(name, amount)] = &marked[..] else { panic!("{at} s: {marked:?}") };
         assert_eq!(amount, "heidi 60 %");
-        let load =
-            |node: &&netsplit_lab::NodeFrame| node.queue.map_or(0, |QueueFrame { in_service: busy, waiting, .. }| busy + waiting);
+        let load = |node: &&netsplit_lab::NodeFrame| {
+            node.queue.map_or(0, |QueueFrame { in_service: busy, waiting, .. }| busy + waiting)
+        };
         let busiest =
             frame.nodes.iter().filter(|node| !node.client).max_by_key(load).expect("there are nodes");
         assert_eq!(&busiest.name, name, "{at} s");

@@ -1,6 +1,6 @@
 //! Checks the inspector's details of a node: timers, disk, clock and incarnations.
 
-use netsplit_lab::present::frame::{TimerFrame, WritesFrame, Incarnation, NodeInternals, inspect_node};
+use netsplit_lab::present::frame::{Incarnation, NodeInternals, TimerFrame, WritesFrame, inspect_node};
 use netsplit_lab::scenario::{Duration, Fault, Target};
 use netsplit_lab::{Experiment, NodeFrame, default_scenario};
 use netsplit_testkit::systems;
@@ -68,7 +68,9 @@ fn the_inspector_shows_clocks_disks_and_timers() {
     let running: Vec<_> = followers.iter().flatten().collect();
     assert!(!running.is_empty(), "a follower's election timer");
     assert!(
-        running.iter().all(|TimerFrame { label, remaining, total }| label == "election" && remaining <= total),
+        running
+            .iter()
+            .all(|TimerFrame { label, remaining, total }| label == "election" && remaining <= total),
         "{running:?}"
     );
     assert_eq!(experiment.frame().nodes[0].internals, None, "ordinary frames omit the internals");

@@ -1,15 +1,15 @@
 //! Every tool reaches every instance of a run: a design's databases and queues, and the Prometheus that monitors it.
 
-use netsplit_lab::run::marks::Period;
-use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::check::promises::check_one;
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::present::breakpoint_choices::{message_choices, metric_choices, promise_choices};
 use netsplit_lab::present::causality::{causal_chain, event_at};
 use netsplit_lab::present::design::{EvidenceStep, part_evidence};
-use netsplit_lab::present::event_log::{LogRow, FilteredLog, LogFilter};
+use netsplit_lab::present::event_log::{FilteredLog, LogFilter, LogRow};
 use netsplit_lab::present::export::metrics;
 use netsplit_lab::present::spacetime::{MessageArrow, SpaceTime, space_time};
 use netsplit_lab::run::breakpoints::{from_specs, set_goal, to_spec};
+use netsplit_lab::run::marks::Period;
 use netsplit_lab::scenario::record::from_value;
 use netsplit_lab::scenario::{BreakpointSpec, Duration, Fault, Scenario, Target};
 use netsplit_lab::{Experiment, Instance, SeekTarget};
@@ -120,7 +120,8 @@ fn the_event_log_merges_all_instances() {
     assert!(entries.is_sorted_by_key(|entry| (entry.time, entry.event)));
     let mut log = FilteredLog::default();
     log.update(&experiment, &LogFilter { text: "TargetDown".to_owned(), ..LogFilter::default() }, usize::MAX);
-    let LogRow { line, entry: alert } = log.rows(&experiment, 0, usize::MAX).pop().expect("the alert is in the log");
+    let LogRow { line, entry: alert } =
+        log.rows(&experiment, 0, usize::MAX).pop().expect("the alert is in the log");
     assert_eq!(alert.node, "prom1");
     let event = FilteredLog::event_of_line(&experiment, line).expect("the line exists");
     assert_eq!(log.line_of_event(&experiment, event), Some(line));
@@ -145,8 +146,10 @@ fn breakpoints_fire_inside_parts() {
     assert_eq!(stopped.now(), replication(&whole, &diagram, "Replicate").at + 1);
     assert!(message_choices(&whole).iter().any(|Labeled { label, .. }| label == "db: Replicate"));
     assert!(promise_choices(&whole).iter().any(|Labeled { value: id, .. }| id == "db.durable"));
-    let Labeled { value: metric, .. } =
-        metric_choices(&whole).into_iter().find(|labeled| labeled.value.starts_with("kafka.")).expect("a metric");
+    let Labeled { value: metric, .. } = metric_choices(&whole)
+        .into_iter()
+        .find(|labeled| labeled.value.starts_with("kafka."))
+        .expect("a metric");
     assert!(
         set_goal(
             &mut whole.fork(),
@@ -192,8 +195,10 @@ fn a_parts_lost_writes_are_explained_with_the_designs_names() {
     );
     while !experiment.advance_part("db", u64::MAX) {}
     let result = check_one(&experiment.part("db").expect("a part"), "durable", u64::MAX).expect("declared");
-    let steps: Vec<String> =
-        part_evidence(&experiment, "db", &result).into_iter().map(|EvidenceStep { sentence: text, .. }| text).collect();
+    let steps: Vec<String> = part_evidence(&experiment, "db", &result)
+        .into_iter()
+        .map(|EvidenceStep { sentence: text, .. }| text)
+        .collect();
     let position =
         |text: &str| steps.iter().position(|step| step.contains(text)).unwrap_or_else(|| panic!("{steps:?}"));
     assert!(

@@ -1,7 +1,7 @@
 //! Live figures: reading a block, playing it, and writing a run as one.
 
-use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::figure::Figure;
 use netsplit_lab::teach::figure::{Block, Canvas, Export, Input, Player, still_svg, unmet_claims};
@@ -234,7 +234,8 @@ fn an_exported_block_has_the_same_run() {
     scenario.title = "true: \"yes\" # ```\nno".to_owned();
     scenario.duration = netsplit_lab::scenario::Duration::from_secs(5);
     let export = Export::new(&scenario).unwrap();
-    let controls = export.controls().into_iter().take(3).map(|Labeled { value: control, .. }| control).collect();
+    let controls =
+        export.controls().into_iter().take(3).map(|Labeled { value: control, .. }| control).collect();
     let figure = Figure { controls, numbers: vec![export.numbers().remove(0).value], ..Figure::default() };
     let player = open(&export.block(&figure));
     assert_eq!((player.figure(), player.title()), (&figure, scenario.title.clone()));

@@ -1,13 +1,13 @@
 //! Checks a run's metrics. Requests count with their real duration, the warm-up is excluded, and the values
 //! depend only on the cursor's position.
 
-use netsplit_lab::run::experiment::statistics::OperationCounts;
-use netsplit_lab::batch::compare::{PerRun, Pair};
+use netsplit_lab::batch::compare::{Pair, PerRun};
 use netsplit_lab::batch::sweep;
 use netsplit_lab::catalog::declarations;
 use netsplit_lab::present::design::{design_report, extend_report};
 use netsplit_lab::run::experiment::bookmark::matches_saved_hash;
-use netsplit_lab::run::recording::{LatencyPoint, Latency};
+use netsplit_lab::run::experiment::statistics::OperationCounts;
+use netsplit_lab::run::recording::{Latency, LatencyPoint};
 use netsplit_lab::scenario::{Compare, Decoded, Duration, Fault, Mode, Scenario, Target, decode};
 use netsplit_lab::{Experiment, Report, default_scenario, link};
 use netsplit_testkit::documents;
@@ -56,7 +56,10 @@ fn a_lost_request_counts_with_its_timeout() {
     let PerRun { a: curve, .. } = pair.comparison().curves();
     let OperationCounts { ok, failed, overdue } = pair.a.operation_counts();
     let answered = ok as f64 / (ok + failed + overdue) as f64;
-    assert!(curve.last().is_some_and(|LatencyPoint { share, .. }| (share - answered).abs() < 1e-9), "{answered}");
+    assert!(
+        curve.last().is_some_and(|LatencyPoint { share, .. }| (share - answered).abs() < 1e-9),
+        "{answered}"
+    );
     // The charts include the timeouts too.
     let p99 = &pair.comparison().charts()[0].lines[0].values;
     assert!(p99.iter().flatten().any(|ms| *ms >= 1000.0));

@@ -1,10 +1,10 @@
 //! The page's statements about outages and slow requests agree with the clients' history.
 
-use netsplit_lab::run::marks::Period;
-use netsplit_lab::run::experiment::statistics::OperationCounts;
 use netsplit_lab::Experiment;
 use netsplit_lab::batch::cap::CapAnalysis;
 use netsplit_lab::catalog::declarations::owned_catalog;
+use netsplit_lab::run::experiment::statistics::OperationCounts;
+use netsplit_lab::run::marks::Period;
 use netsplit_lab::scenario::{self, Scenario};
 use netsplit_lab::teach::story::Lookahead;
 use netsplit_testkit::stories::{run_until, story};

@@ -8,7 +8,7 @@ use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::bundle;
 use netsplit_lab::scenario::{self, Scenario};
 use netsplit_lab::stage::{describe_board, legend};
-use netsplit_lab::teach::story::{StageSize, STAGE_SIZES, Still, stills};
+use netsplit_lab::teach::story::{STAGE_SIZES, StageSize, Still, stills};
 use netsplit_lab::{Experiment, gallery, workbench_scenario};
 use netsplit_testkit::sample;
 use serde_json::json;

@@ -2,7 +2,7 @@
 
 use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::stage::{Figure, Options, Picture, Point, Snapshot};
-use netsplit_lab::teach::story::{StageSize, STAGE_SIZES};
+use netsplit_lab::teach::story::{STAGE_SIZES, StageSize};
 use netsplit_sim::time::MILLISECOND;
 use netsplit_testkit::documents;
 use serde_json::{Value, json};

@@ -1,12 +1,12 @@
 //! Every algorithm's map and board can be drawn from a live run, with any size of cluster and any fault.
 
-use netsplit_parts::record::ServerCount;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scene::BoardKind;
 use netsplit_lab::stage::{Options, Picture, describe_board};
-use netsplit_lab::teach::story::{StageSize, STAGE_SIZES};
+use netsplit_lab::teach::story::{STAGE_SIZES, StageSize};
 use netsplit_lab::{Experiment, default_scenario, scenario};
+use netsplit_parts::record::ServerCount;
 use netsplit_testkit::sample;
 use serde_json::json;
 
@@ -52,9 +52,10 @@ fn every_algorithm_is_drawn_under_faults() {
     for pattern in &catalog().patterns {
         for algorithm in &pattern.algorithms {
             let default = default_scenario(&pattern.id, &algorithm.id);
-            let ServerCount { min, max, default: usual } = netsplit_protocols::registry::find(&pattern.id, &algorithm.id)
-                .expect("it is registered")
-                .nodes;
+            let ServerCount { min, max, default: usual } =
+                netsplit_protocols::registry::find(&pattern.id, &algorithm.id)
+                    .expect("it is registered")
+                    .nodes;
             // The default check draws only the usual size.
             for nodes in sample([usual, min, max.min(MAX_NODES)]) {
                 let mut document = scenario::record::to_value(&default);

@@ -5,8 +5,8 @@ use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::link::extract_json;
 use netsplit_lab::scenario::{self, Scenario, Target};
 use netsplit_lab::teach::explanation::{Explainer, Question};
-use netsplit_lab::teach::scorecard::{ColumnGroup, 
-    BUILT_IN_IDS, Cell, Change, Format, List, Runner, Scorecard, Table, Tone, reason,
+use netsplit_lab::teach::scorecard::{
+    BUILT_IN_IDS, Cell, Change, ColumnGroup, Format, List, Runner, Scorecard, Table, Tone, reason,
 };
 use netsplit_testkit::sample;
 

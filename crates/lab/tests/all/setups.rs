@@ -1,14 +1,14 @@
 //! The workbench opens every system calm, and its first fault teaches the usual lesson.
 
-use netsplit_lab::run::experiment::statistics::OperationCounts;
 use netsplit_lab::catalog::declarations::algorithm_index;
 use netsplit_lab::check::promises::check_declared;
 use netsplit_lab::present::narration::{self, ServiceState};
 use netsplit_lab::present::stage::{clients_pinned_to, stage_snapshot};
+use netsplit_lab::run::experiment::statistics::OperationCounts;
 use netsplit_lab::scenario::{Scenario, to_value};
 use netsplit_lab::{Experiment, Grade, default_scenario, workbench_scenario};
 use netsplit_protocols::registry;
-use netsplit_sim::scene::{TrendFault, TrendSample, Board, Chip, Fill, Scene, Table, Tone};
+use netsplit_sim::scene::{Board, Chip, Fill, Scene, Table, Tone, TrendFault, TrendSample};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_testkit::documents::{self, advance, open_scenario};
 use netsplit_testkit::stories::story;
@@ -198,9 +198,13 @@ fn anti_entropy_charts_its_stale_copies_and_knows_each_replicas_clients() {
     let mut run = with_fault(&workbench("anti_entropy_lww"), partition);
     let scene = scene_at(&mut run, 19 * SECOND);
     let trend = table(&scene).trend.as_ref().expect("a chart");
-    let stale_at = |time: Nanos| trend.samples.iter().find(|sample| sample.time >= time).expect("a sample").value;
+    let stale_at =
+        |time: Nanos| trend.samples.iter().find(|sample| sample.time >= time).expect("a sample").value;
     assert!(stale_at(13 * SECOND) > stale_at(18 * SECOND), "{:?}", trend.samples);
-    assert_eq!(trend.faults, [TrendFault { start: 6 * SECOND, end: 14 * SECOND, name: "Partition".to_owned() }]);
+    assert_eq!(
+        trend.faults,
+        [TrendFault { start: 6 * SECOND, end: 14 * SECOND, name: "Partition".to_owned() }]
+    );
     assert_eq!(clients_pinned_to(&run, "n1"), ["c1"]);
     assert!(clients_pinned_to(&open_scenario(&workbench("raft")), "n1").is_empty());
 }

@@ -24,7 +24,11 @@ fn letters_show_the_ids_that_order_them() {
 fn the_database_queue_outgrows_the_timeout() {
     let still = representative_still(&stories::story("fifth-cache-server")).expect("a valid story");
     let Some(Board::Queue(queue)) = &still.snapshot.scene.board else { panic!("no queue board") };
-    let [TrayContents { count: in_time, .. }, TrayContents { count: too_late, .. }] = queue.phases[1].items[0].contents[..] else { panic!("no queue") };
+    let [TrayContents { count: in_time, .. }, TrayContents { count: too_late, .. }] =
+        queue.phases[1].items[0].contents[..]
+    else {
+        panic!("no queue")
+    };
     // The timeout of 2 s covers 125 queries of 16 ms.
     assert!(in_time == 125 && too_late > 0);
 }
@@ -62,10 +66,9 @@ fn the_home_page_draws_the_queue_of_a_slow_server_without_a_board() {
         let mut options = Options::new(width, height);
         options.hides_board = true;
         let picture = Picture::new(&snapshot, &options);
-        let has_queue = picture
-            .map
-            .iter()
-            .any(|shape| matches!(&shape.figure, Figure::Rects { rects: squares, .. } if squares.len() == queued));
+        let has_queue = picture.map.iter().any(
+            |shape| matches!(&shape.figure, Figure::Rects { rects: squares, .. } if squares.len() == queued),
+        );
         assert!(has_queue, "at a width of {width}");
     }
 }

@@ -2,7 +2,6 @@
 
 use std::sync::Mutex;
 
-use netsplit_sim::time::Nanos;
 use netsplit_checker::{Cause, Event, Outcome};
 use netsplit_lab::batch::sweep::with_settings;
 use netsplit_lab::catalog::declarations::catalog;
@@ -11,6 +10,7 @@ use netsplit_lab::present::harm::HarmKind;
 use netsplit_lab::scenario::{Scenario, read, to_value};
 use netsplit_lab::teach::explanation::{Explanation, Question, explain};
 use netsplit_lab::{Grade, no_op_reason, workbench_scenario};
+use netsplit_sim::time::Nanos;
 use netsplit_testkit::documents::{advance, open_scenario};
 use netsplit_testkit::{for_each_in_parallel, requested_seed, sample, sample_size};
 use serde_json::{Value, json};

@@ -1,7 +1,7 @@
 //! Warnings about documents that are valid but probably mistaken.
 
-use netsplit_lab::present::frame::FactFrame;
 use netsplit_lab::catalog::declarations;
+use netsplit_lab::present::frame::FactFrame;
 use netsplit_lab::scenario::{BreakpointSpec, Duration, read};
 use netsplit_lab::{Experiment, Grade, Options, gallery};
 use netsplit_testkit::{documents, stories};
@@ -91,7 +91,8 @@ fn facts_that_a_system_can_show_get_no_warning() {
         experiment.seek(3_000_000_000);
         scenario.duration = Duration(1);
         for node in experiment.frame().nodes.iter().filter(|node| node.name.ends_with('1')) {
-            for FactFrame { label: fact, value } in netsplit_lab::present::breakpoint_choices::fact_choices(&experiment, node.id)
+            for FactFrame { label: fact, value } in
+                netsplit_lab::present::breakpoint_choices::fact_choices(&experiment, node.id)
             {
                 // Use a number for other facts, because values that clients write are only known during the
                 // run.

@@ -1,7 +1,7 @@
 //! Routes requests by least connections, and replays the run behind each problem.
 
-use netsplit_lab::run::experiment::statistics::OperationCounts;
 use netsplit_lab::Experiment;
+use netsplit_lab::run::experiment::statistics::OperationCounts;
 use netsplit_practice::{Answer, Problem};
 
 use crate::suite::{Shown, Solved, kind, list, suite};

@@ -8,9 +8,9 @@
 use std::convert::Infallible;
 use std::sync::Arc;
 
-use netsplit_sim::history::OutcomeCounts;
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::digest;
+use netsplit_sim::history::OutcomeCounts;
 use netsplit_sim::node::{Action, Context, Message, NodeStatus};
 use netsplit_sim::scene::{ClientServer, NodeLabel, Note, Scene, SceneContext};
 use netsplit_sim::telemetry::Exchange;

@@ -108,7 +108,15 @@ mod tests {
 
     #[test]
     fn entries_are_proportional_to_weights() {
-        let weighted = table(&[WeightedBackend { number: 0, weight: 1 }, WeightedBackend { number: 1, weight: 2 }, WeightedBackend { number: 2, weight: 4 }], |number| format!("b{number}"), 65_537);
+        let weighted = table(
+            &[
+                WeightedBackend { number: 0, weight: 1 },
+                WeightedBackend { number: 1, weight: 2 },
+                WeightedBackend { number: 2, weight: 4 },
+            ],
+            |number| format!("b{number}"),
+            65_537,
+        );
         let counts = entries_per_backend(&weighted, 3);
         for (count, weight) in counts.iter().zip([1.0, 2.0, 4.0]) {
             let ideal = 65_537.0 * weight / 7.0;

@@ -82,7 +82,7 @@ mod tests {
     #[test]
     fn a_position_lies_in_the_range_of_its_leaf() {
         for (start, end) in [(0, 1 << 63), (7, 7), (u64::MAX - 899, 1_100), (3, 11)] {
-let range = RingRange { start, end };
+            let range = RingRange { start, end };
             let step = (size(&range) / 97).max(1);
             for sample in 0..(size(&range) / step).min(97) {
                 let position = start.wrapping_add(1).wrapping_add((sample * step) as u64);

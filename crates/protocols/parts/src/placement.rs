@@ -14,7 +14,7 @@
 use netsplit_sim::draw;
 use netsplit_sim::small;
 
-use crate::hashing::{RingPoint, Ring, ring_position};
+use crate::hashing::{Ring, RingPoint, ring_position};
 use crate::{choices, keyhash, names};
 
 const SLOTS: u64 = 1024;

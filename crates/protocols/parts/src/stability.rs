@@ -38,7 +38,7 @@ impl StabilityTracker {
         node_count: usize,
         up: &[bool],
         node: usize,
- now: Nanos,
+        now: Nanos,
         min_duration: Nanos,
     ) -> bool {
         let up = &up[..node_count];

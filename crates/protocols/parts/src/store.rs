@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::history::{Conditional, StoredValue, Key, Cause, Function, Operation};
+use netsplit_sim::history::{Cause, Conditional, Function, Key, Operation, StoredValue};
 use netsplit_sim::small::{Map, Window};
 
 use crate::client::Answer;
@@ -118,7 +118,8 @@ impl Store {
                 None
             }
             Function::Cas => {
-                let matches = self.values.get(&operation.key).copied().unwrap_or(Operation::ABSENT) == operation.expected;
+                let matches = self.values.get(&operation.key).copied().unwrap_or(Operation::ABSENT)
+                    == operation.expected;
                 if matches {
                     self.values.insert(operation.key, operation.value);
                 }

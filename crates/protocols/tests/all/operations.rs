@@ -117,7 +117,10 @@ fn a_manual_operation_is_rejected_unless_clients_may_invoke_it() {
     let enqueued = observations.iter().filter(|observation| {
         matches!(
             observation.kind,
-            ObservationKind::Invoke { operation: Operation { function: Function::Enqueue, value: 7, .. }, .. }
+            ObservationKind::Invoke {
+                operation: Operation { function: Function::Enqueue, value: 7, .. },
+                ..
+            }
         )
     });
     assert_eq!((rejected, enqueued.count()), (2, 1));

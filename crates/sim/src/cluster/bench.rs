@@ -1,11 +1,11 @@
 //! A harness for unit-testing a single node.
 
-use crate::queue::DueEvent;
 use crate::core::{EventKind, NodeMeta};
 use crate::distribution::Distribution;
 use crate::history::ObservationKind;
 use crate::network::{Network, Profile, Transport};
 use crate::node::{Ctx, Node, NodeId, Storage};
+use crate::queue::DueEvent;
 use crate::time::Nanos;
 use crate::view::Text;
 

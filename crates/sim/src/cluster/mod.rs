@@ -29,7 +29,6 @@ mod twins;
 use std::any::Any;
 use std::ops::ControlFlow;
 
-use crate::queue::DueEvent;
 use crate::composite::Member;
 use crate::core::{Core, Event, EventKind, InFlight, NodeMeta};
 use crate::fault::{Entry, Fault};
@@ -37,6 +36,7 @@ use crate::history::Observation;
 use crate::instance::NestedObservation;
 use crate::network::Network;
 use crate::node::{Action, Ctx, Message, Node, NodeId};
+use crate::queue::DueEvent;
 use crate::scene::{Scene, SceneContext};
 use crate::time::Nanos;
 use crate::trace::Kind;

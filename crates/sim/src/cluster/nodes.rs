@@ -8,7 +8,7 @@ use std::collections::VecDeque;
 
 use std::sync::Arc;
 
-use crate::core::{WriteCounts, Core};
+use crate::core::{Core, WriteCounts};
 use crate::history::ObservationKind;
 use crate::node::{Action, Context, Ctx, Message, Node, NodeId, NodeStatus, Sink, Storage};
 use crate::trace::Hash;

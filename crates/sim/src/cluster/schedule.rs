@@ -31,7 +31,8 @@ impl Engine<'_> {
     fn run_fault(&mut self, index: u32, fault: &Fault, edge: Edge) {
         let starts = edge == Edge::Start;
         assert!(starts != self.core.active.contains(&index), "a fault must start once, and then end once");
-        self.core.observe_if_listening(SCHEDULE_NODE, ObservationKind::Fault { entry: index, is_start: starts });
+        self.core
+            .observe_if_listening(SCHEDULE_NODE, ObservationKind::Fault { entry: index, is_start: starts });
         if starts {
             self.core.active.push(index);
             crate::small::sort(&mut self.core.active);
@@ -219,7 +220,8 @@ impl Engine<'_> {
     fn run_action(&mut self, index: u32, action: &Action) {
         // An action is observed like the start of a fault.
         let started = true;
-        self.core.observe_if_listening(SCHEDULE_NODE, ObservationKind::Fault { entry: index, is_start: started });
+        self.core
+            .observe_if_listening(SCHEDULE_NODE, ObservationKind::Fault { entry: index, is_start: started });
         let had_effect = match (action.id.as_str(), action.node) {
             ("add_node", node) => self.add_node(node),
             (_, Some(node)) => self.offer_action(node.0, action),

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use crate::chunked::Chunked;
 use crate::core::Core;
 use crate::node::NodeId;
-use crate::time::{TimeRange, Nanos};
+use crate::time::{Nanos, TimeRange};
 use crate::trace::Kind;
 
 /// The number of calls whose requests can be on their way. It bounds the memory for those that never arrive.
@@ -66,15 +66,15 @@ impl Waits {
                 let Some(ticket) = self.in_flight.remove(&record.cause()) else { return };
                 let tail = core.slots.get(core.machines[server.index()].queue_tail as usize);
                 let Some(message) = tail.filter(|message| message.cause == core.events) else { return };
-                let wait =
-                    QueueWait { ticket, server, arrived: core.now, service: None };
+                let wait = QueueWait { ticket, server, arrived: core.now, service: None };
                 let incarnation = core.nodes[server.index()].incarnation;
                 self.queued.insert(core.events, Queued { wait, demand: message.aux, incarnation });
             }
             Kind::Served => {
                 let Some(Queued { wait, demand, .. }) = self.queued.remove(&record.cause()) else { return };
                 let dequeued = core.now.saturating_sub(core.work_duration(server, demand)).max(wait.arrived);
-                self.served.push(QueueWait { service: Some(TimeRange { start: dequeued, end: core.now }), ..wait });
+                self.served
+                    .push(QueueWait { service: Some(TimeRange { start: dequeued, end: core.now }), ..wait });
             }
             // A crash empties the queue.
             Kind::Schedule | Kind::Start => self
@@ -86,7 +86,11 @@ impl Waits {
 
     /// Iterates over the waits that had not ended before `time`.
     pub(super) fn since(&self, time: Nanos) -> impl Iterator<Item = QueueWait> {
-        let served = self.served.iter().rev().take_while(move |wait| wait.service.is_some_and(|service| service.end >= time));
+        let served = self
+            .served
+            .iter()
+            .rev()
+            .take_while(move |wait| wait.service.is_some_and(|service| service.end >= time));
         served.copied().chain(self.queued.values().map(|call| call.wait))
     }
 

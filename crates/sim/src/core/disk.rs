@@ -135,7 +135,10 @@ impl Core {
     /// Counts a node's disk writes.
     pub fn write_counts(&self, node: NodeId) -> WriteCounts {
         let disk = &self.machines[node.index()].disk;
-        WriteCounts { total: disk.written, at_risk: if self.is_written_back(node) { 0 } else { disk.written - disk.settled } }
+        WriteCounts {
+            total: disk.written,
+            at_risk: if self.is_written_back(node) { 0 } else { disk.written - disk.settled },
+        }
     }
 
     /// Returns the time at which a node's next sync completes, or `None` if there is none or its disk is

@@ -42,14 +42,14 @@ use crate::view::Text;
 use node_state::{Endpoint, Machine};
 use stream::Stream;
 
-pub use twins::{TwinPair};
-pub use disk::{WriteCounts};
+pub use disk::WriteCounts;
 pub use effects::LinkEffect;
 pub(crate) use event::{Event, EventKind};
-pub use node_state::{KeepaliveTimeout, NodeMeta};
 use node_state::NodeState;
+pub use node_state::{KeepaliveTimeout, NodeMeta};
 pub use send::InFlight;
 pub use slowed_work::SlowedWork;
+pub use twins::TwinPair;
 
 /// Marks the absence of a slot or node number.
 pub(crate) const NONE: u32 = u32::MAX;

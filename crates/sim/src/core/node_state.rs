@@ -64,7 +64,10 @@ impl NodeMeta {
 
     /// Returns this node's keepalive timeout for connections to peers with the given role.
     pub(crate) fn keepalive_timeout(&self, peer_role: u8) -> Option<Nanos> {
-        self.keepalive_timeouts.iter().find(|timeout| timeout.peer_role == peer_role).map(|timeout| timeout.timeout)
+        self.keepalive_timeouts
+            .iter()
+            .find(|timeout| timeout.peer_role == peer_role)
+            .map(|timeout| timeout.timeout)
     }
 }
 

@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use super::node_state::{Endpoint, Machine};
 use super::{Core, Event, EventKind, NodeMeta, NodeState};
-use crate::queue::DueEvent;
-use crate::network::DirectedLink;
 use crate::cluster::StartTwin;
 use crate::draw;
+use crate::network::DirectedLink;
 use crate::node::{NodeId, TimerId};
+use crate::queue::DueEvent;
 use crate::small::Map;
 use crate::time::Nanos;
 
@@ -50,7 +50,8 @@ impl Core {
     }
 
     pub(crate) fn can_get_twin(&self, node: NodeId) -> bool {
-        let is_paired = self.twin_pairs().iter().any(|TwinPair { original, twin }| node == *original || node == *twin);
+        let is_paired =
+            self.twin_pairs().iter().any(|TwinPair { original, twin }| node == *original || node == *twin);
         self.events == 0 && node.index() < self.nodes.len() && !is_paired
     }
 
@@ -106,7 +107,11 @@ impl Core {
     /// Returns the due time and the slot of each timer and sync that a node's process is waiting for.
     fn pending_local_events(&self, node: NodeId) -> Vec<DueEvent> {
         let machine = &self.machines[node.index()];
-        let overdue = machine.parked.iter().chain(&machine.disk.stalled_syncs).map(|slot| DueEvent { time: self.now, slot: *slot });
+        let overdue = machine
+            .parked
+            .iter()
+            .chain(&machine.disk.stalled_syncs)
+            .map(|slot| DueEvent { time: self.now, slot: *slot });
         // Only the queue knows when a timer is due.
         let mut queue = self.queue.clone();
         let is_local = |due: &DueEvent| {

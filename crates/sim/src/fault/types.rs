@@ -184,11 +184,15 @@ impl FaultType {
             Self::Flap => FaultKind::Flap(settings.duration("period")),
             Self::Loss => FaultKind::Loss(settings.real("p")),
             Self::Duplicate => FaultKind::Duplicate(settings.real("p")),
-            Self::Reorder => FaultKind::Reorder { probability: settings.real("p"), delay: settings.duration("by") },
+            Self::Reorder => {
+                FaultKind::Reorder { probability: settings.real("p"), delay: settings.duration("by") }
+            }
             Self::Latency => FaultKind::Latency(settings.duration("add")),
             Self::Bandwidth => FaultKind::Bandwidth(settings.int("bytes_per_s").max(1) as u64),
             Self::TrafficSpike => FaultKind::TrafficSpike(settings.real("factor")),
-            Self::HotKey => FaultKind::HotKey { key: settings.int("key").max(0) as u64, fraction: settings.real("share") },
+            Self::HotKey => {
+                FaultKind::HotKey { key: settings.int("key").max(0) as u64, fraction: settings.real("share") }
+            }
             Self::DropMessage => FaultKind::DropMessage,
             Self::DelayMessage => FaultKind::DelayMessage(settings.duration("by")),
             Self::DuplicateMessage => FaultKind::DuplicateMessage(settings.duration("after")),

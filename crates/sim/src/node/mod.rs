@@ -10,7 +10,7 @@ use crate::time::Nanos;
 use crate::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
 use crate::watch::Watch;
 
-pub use self::context::{JobCounts, Context, DiskFull};
+pub use self::context::{Context, DiskFull, JobCounts};
 pub(crate) use self::context::{Sink, Traffic};
 
 /// A node's index in the list passed to [`Cluster::new`](crate::Cluster::new).

@@ -1,9 +1,9 @@
 //! The kinds of board. Each answers one question about a system's data.
 
-use crate::view::Hue;
 use super::overlay::Routing;
 use super::transactions::Transactions;
 use super::{Chain, Dataflow, Inventory, Note, Panel, Queue, Shared, SpaceTime, Table, Tracks};
+use crate::view::Hue;
 
 /// One picture of a system's data. Keep its rows in a fixed order, and their number small and steady: about
 /// six rows fit below the map, and ten beside it.
@@ -115,12 +115,18 @@ impl Board {
             Self::Placement(table) | Self::Versions(table) | Self::Views(table) => {
                 BoardHeading { title: &table.title, subtitle: &table.subtitle }
             }
-            Self::Inventory(lists) => lists.first().map_or(BoardHeading::default(), |list| BoardHeading { title: &list.title, subtitle: &list.subtitle }),
+            Self::Inventory(lists) => lists.first().map_or(BoardHeading::default(), |list| BoardHeading {
+                title: &list.title,
+                subtitle: &list.subtitle,
+            }),
             Self::Routing(routing) => BoardHeading { title: &routing.title, subtitle: &routing.subtitle },
             Self::Transactions(board) => BoardHeading { title: &board.transcript.title, subtitle: "" },
             Self::Chain(chain) => BoardHeading { title: &chain.title, subtitle: &chain.subtitle },
             Self::SpaceTime(diagram) => BoardHeading { title: &diagram.title, subtitle: &diagram.subtitle },
-            Self::Panels(panels) => panels.first().map_or(BoardHeading::default(), |panel| BoardHeading { title: &panel.title, subtitle: &panel.subtitle }),
+            Self::Panels(panels) => panels.first().map_or(BoardHeading::default(), |panel| BoardHeading {
+                title: &panel.title,
+                subtitle: &panel.subtitle,
+            }),
             Self::Queue(queue) => BoardHeading { title: &queue.title, subtitle: &queue.subtitle },
             Self::Dataflow(dataflow) => BoardHeading { title: &dataflow.title, subtitle: &dataflow.subtitle },
         }

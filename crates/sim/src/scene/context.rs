@@ -4,9 +4,9 @@ use std::hash::{Hash, Hasher};
 use std::ops::{Deref, DerefMut};
 
 use super::{BoardKind, Counter};
-use crate::history::{StoredValue, Key};
 use crate::NodeId;
 use crate::core::Core;
+use crate::history::{Key, StoredValue};
 use crate::node::{Action, NodeStatus};
 use crate::time::Nanos;
 

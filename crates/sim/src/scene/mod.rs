@@ -67,23 +67,25 @@ mod topology;
 mod tracks;
 pub mod transactions;
 
-pub use board::{BoardHeading, Board, BoardKind, Header};
+pub use board::{Board, BoardHeading, BoardKind, Header};
 pub use chain::{Block, Chain, Reorganization};
-pub use context::{ReplicaState, DisplayOnly, SceneContext};
+pub use context::{DisplayOnly, ReplicaState, SceneContext};
 pub use format::{DECIMAL_MARK, GROUP_MARK, count, decimal, duration, time};
-pub use graph::{CurveKind, CurvePoint, GraphLevel, Curve, Graph};
+pub use graph::{Curve, CurveKind, CurvePoint, Graph, GraphLevel};
 pub use inventory::{Inventory, InventoryRow};
 pub use machine::{Machine, Process};
 pub use map::{Arrangement, Flow, FlowKind, Group, NodeLabel, Outline, Quorum, Stripe, StripeCell};
-pub use panels::{BarSegment, Bar, EventTime, Panel, TimeWindow};
-pub use pipeline::{TaskIndex, TrayContents, Dataflow, Edge, Phase, Queue, Tray};
+pub use panels::{Bar, BarSegment, EventTime, Panel, TimeWindow};
+pub use pipeline::{Dataflow, Edge, Phase, Queue, TaskIndex, Tray, TrayContents};
 use shared::Shared;
 pub use space_time::SpaceTime;
 pub use stream::{Channel, ChannelItem, Operator, StreamGraph, StreamTask};
 pub use style::{Chip, Fill, Note, Tone};
-pub use table::{CellIndex, ReplicaCount, TrendFault, TrendSample, Arrow, Column, Row, Section, SectionForm, Table, Trend};
+pub use table::{
+    Arrow, CellIndex, Column, ReplicaCount, Row, Section, SectionForm, Table, Trend, TrendFault, TrendSample,
+};
 pub use topology::{Annotation, Topology, TopologyShape};
-pub use tracks::{AxisTick, TransferRows, Bracket, Folding, Marker, Span, SpanForm, Track, Tracks, Transfer};
+pub use tracks::{AxisTick, Bracket, Folding, Marker, Span, SpanForm, Track, Tracks, Transfer, TransferRows};
 
 /// Everything that a system declares about its picture at one instant.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -1,7 +1,7 @@
 //! An overlay network on a ring of identifiers: its map, and a board with its routing state.
 
-use crate::view::Hue;
 use super::{Chip, Row, Span, Tone};
+use crate::view::Hue;
 
 /// Places the servers of a [`Topology`](super::Topology) by their identifiers, and shows what they know of each other.
 ///

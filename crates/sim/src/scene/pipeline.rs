@@ -1,7 +1,7 @@
 //! Boards on which work moves from left to right: queues and dataflows.
 
-use crate::view::Hue;
 use super::{Chip, Fill, Header, Note};
+use crate::view::Hue;
 
 /// One step of a [`Queue`] or a [`Dataflow`], drawn as a column.
 #[derive(Clone, Debug, Default, PartialEq)]

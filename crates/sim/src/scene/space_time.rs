@@ -2,8 +2,8 @@
 //!
 //! A *position* is a number on the horizontal axis, in any unit. A *lane* is an index into [`SpaceTime::lanes`].
 
-use crate::view::Hue;
 use super::{Chip, Header, Note, Tone};
+use crate::view::Hue;
 
 /// A space-time diagram.
 #[derive(Clone, Debug, Default, PartialEq)]

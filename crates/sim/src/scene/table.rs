@@ -1,8 +1,8 @@
 //! Boards that are tables of chips: placement, versions and views.
 
 use super::{Chip, Header, Note};
+use crate::time::{Nanos, TimeRange};
 use crate::view::Hue;
-use crate::time::{TimeRange, Nanos};
 
 /// A table whose cells hold chips.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -170,7 +170,14 @@ pub struct Trend {
 impl Trend {
     /// Creates an empty chart.
     pub fn new(header: Header, series: &'static str, max: f64) -> Self {
-        Self { header, series, max, period: TimeRange { start: 0, end: 0 }, samples: Vec::new(), faults: Vec::new() }
+        Self {
+            header,
+            series,
+            max,
+            period: TimeRange { start: 0, end: 0 },
+            samples: Vec::new(),
+            faults: Vec::new(),
+        }
     }
 }
 

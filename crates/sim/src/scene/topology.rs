@@ -1,8 +1,8 @@
 //! A map in which the servers are the vertices of a graph, such as a broadcast tree.
 
-use crate::scene::ClientServer;
 use super::overlay::RingOverlay;
 use super::{Chip, Shared, Tone};
+use crate::scene::ClientServer;
 
 /// How the servers of a [`Topology`] are placed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

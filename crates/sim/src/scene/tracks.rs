@@ -1,7 +1,7 @@
 //! Boards whose rows share one horizontal axis: logs, key spaces and clocks.
 
-use crate::view::Hue;
 use super::{Fill, Graph, Header, Note, Tone};
+use crate::view::Hue;
 
 /// Rows of spans along a shared axis.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -1,11 +1,11 @@
 //! Tests for the engine's guarantees: determinism, draws, streams, disks, clocks and faults.
 
 use crate::common::{Behavior, cluster, constant_link, uniform_link};
-use netsplit_sim::core::{KeepaliveTimeout, WriteCounts};
 use netsplit_sim::NodeId;
 use netsplit_sim::Simulation;
 use netsplit_sim::cluster::Stop;
-use netsplit_sim::distribution::{MixtureComponent, Distribution};
+use netsplit_sim::core::{KeepaliveTimeout, WriteCounts};
+use netsplit_sim::distribution::{Distribution, MixtureComponent};
 use netsplit_sim::draw;
 use netsplit_sim::fault::{Fault, FaultKind, MessageName, Selector};
 use netsplit_sim::history::ObservationKind;
@@ -172,7 +172,8 @@ fn a_rebooted_machine_resets_its_old_connections() {
             constant_link(10, Stream),
             &[Behavior::SendSequence, Behavior::Collect],
             |meta| {
-                meta.keepalive_timeouts.extend(keepalive.map(|timeout| KeepaliveTimeout { peer_role: 0, timeout }));
+                meta.keepalive_timeouts
+                    .extend(keepalive.map(|timeout| KeepaliveTimeout { peer_role: 0, timeout }));
             },
         );
         sim.schedule_fault(fault(500, Some(2_000), FaultKind::Crash { host: true }, 1));
@@ -246,7 +247,10 @@ fn a_power_cut_between_write_and_sync_loses_the_write() {
     assert_eq!(sim.core().next_sync(NodeId(1)), Some(11 * MILLISECOND));
     sim.record_details(true);
     sim.run(100 * MILLISECOND, u64::MAX);
-    assert_eq!((sim.core().write_counts(NodeId(1)), sim.core().next_sync(NodeId(1))), (WriteCounts { total: 9, at_risk: 0 }, None));
+    assert_eq!(
+        (sim.core().write_counts(NodeId(1)), sim.core().next_sync(NodeId(1))),
+        (WriteCounts { total: 9, at_risk: 0 }, None)
+    );
     let mut observations = Vec::new();
     sim.drain(&mut observations);
     assert!(

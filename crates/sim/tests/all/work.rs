@@ -4,11 +4,11 @@
 use netsplit_sim::cluster::Stop;
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::digest::Digest;
-use netsplit_sim::distribution::{MixtureComponent, Distribution};
+use netsplit_sim::distribution::{Distribution, MixtureComponent};
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
 use netsplit_sim::network::{Network, Profile, Transport};
-use netsplit_sim::node::{JobCounts, Ctx, Message, Node, NodeId, NodeStatus, WorkId};
+use netsplit_sim::node::{Ctx, JobCounts, Message, Node, NodeId, NodeStatus, WorkId};
 use netsplit_sim::time::{MICROSECOND, MILLISECOND, Nanos};
 use netsplit_sim::trace::Kind;
 use netsplit_sim::view::{Body, Detail, NodeView};

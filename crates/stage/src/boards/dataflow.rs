@@ -1,6 +1,6 @@
 //! Draws a dataflow board: tasks in phases, and the edges between them.
 
-use netsplit_sim::scene::{TaskIndex, Board, Dataflow, Fill, Tone};
+use netsplit_sim::scene::{Board, Dataflow, Fill, TaskIndex, Tone};
 
 use super::queue::{HEADING_HEIGHT, phase_areas};
 use super::{Needs, Remarks, headers, select};
@@ -48,8 +48,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
         }
         painter.anchor(&phase.header.id, body);
     }
-    let area_of =
-        |task: TaskIndex| tasks.iter().find(|(other, _)| *other == task).map(|(_, area)| *area);
+    let area_of = |task: TaskIndex| tasks.iter().find(|(other, _)| *other == task).map(|(_, area)| *area);
     for edge in &dataflow.edges {
         let (Some(from), Some(to)) = (area_of(edge.from), area_of(edge.to)) else { continue };
         let stroke = Color::STRONG_LINE.stroke(1.1);

@@ -1,6 +1,6 @@
 //! Draws the line charts above the rows of a board with tracks.
 
-use netsplit_sim::scene::{CurvePoint, GraphLevel, CurveKind, Curve, Graph};
+use netsplit_sim::scene::{Curve, CurveKind, CurvePoint, Graph, GraphLevel};
 
 use super::axis::Axis;
 use crate::chart::{Axes, Scale};
@@ -33,7 +33,11 @@ pub(super) fn draw(painter: &mut Painter<'_>, graphs: &[Graph], axis: &Axis, are
 }
 
 fn draw_graph(painter: &mut Painter<'_>, graph: &Graph, axis: &Axis, area: Rect) {
-    let (Some(GraphLevel { value: low, .. }), Some(GraphLevel { value: high, .. })) = (graph.levels.first(), graph.levels.last()) else { return };
+    let (Some(GraphLevel { value: low, .. }), Some(GraphLevel { value: high, .. })) =
+        (graph.levels.first(), graph.levels.last())
+    else {
+        return;
+    };
     let plot = Rect { x: axis.plot.x, width: axis.plot.width, ..area.trim(0.0, 7.0, 0.0, 6.0) };
     let axes = Axes::new(plot, Scale::linear(axis.from as f64, axis.to as f64), Scale::linear(*low, *high));
     let sample = |point: &CurvePoint| (point.position as f64, point.value);

@@ -22,7 +22,7 @@ pub(crate) mod transactions;
 mod trend;
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_sim::scene::{BoardHeading, Board, count};
+use netsplit_sim::scene::{Board, BoardHeading, count};
 use netsplit_sim::text;
 use netsplit_sim::view::localized;
 

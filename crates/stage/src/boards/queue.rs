@@ -1,6 +1,6 @@
 //! Draws a queue board: trays of squares, one square per message or request.
 
-use netsplit_sim::scene::{TrayContents, Board, Fill, Phase, Queue, Tone, Tray};
+use netsplit_sim::scene::{Board, Fill, Phase, Queue, Tone, Tray, TrayContents};
 
 use super::{Needs, Remarks, headers, round_step, select};
 use crate::comparison::item_count;

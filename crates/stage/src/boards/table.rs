@@ -1,7 +1,7 @@
 //! Lays out boards that are tables: placement, versions and views. `table_cells` draws their contents.
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_sim::scene::{CellIndex, ReplicaCount, Arrow, Board, Column, Note, Row, Table, Tone};
+use netsplit_sim::scene::{Arrow, Board, CellIndex, Column, Note, ReplicaCount, Row, Table, Tone};
 use netsplit_sim::text;
 
 use super::table_cells::{self, CellStyle};
@@ -311,7 +311,7 @@ fn draw_arrows(
         }
     }
     let area_of = |CellIndex { row, column }: CellIndex| {
-let cell = (row, column);
+        let cell = (row, column);
         let drawn = contents.iter().find(|(other, _)| *other == cell).map(|(_, area)| *area);
         drawn.or_else(|| grid.cell(cell).map(|area| Rect::around(area.center(), 6.0, 6.0)))
     };

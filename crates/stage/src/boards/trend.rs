@@ -1,7 +1,7 @@
 //! Draws the small chart below a table's rows.
 
-use netsplit_sim::scene::{TrendFault, TrendSample, Trend, count};
-use netsplit_sim::time::{TimeRange, SECOND};
+use netsplit_sim::scene::{Trend, TrendFault, TrendSample, count};
+use netsplit_sim::time::{SECOND, TimeRange};
 
 use crate::chart::{Axes, Scale, TICK_FONT};
 use crate::drawing::Drawing;

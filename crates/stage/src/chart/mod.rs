@@ -157,6 +157,9 @@ mod tests {
     fn a_lone_sample_is_a_dot() {
         let mut drawing = Drawing::default();
         assert!(axes().draw_curve(&mut drawing, &[vec![(5.0, 10.0)]], Color::INK.stroke(2.0)).is_empty());
-        assert_eq!(drawing.shapes()[0].figure, crate::Figure::Rects { rects: vec![rect(48.0, -2.0, 4.0, 4.0)], radius: 2.0 });
+        assert_eq!(
+            drawing.shapes()[0].figure,
+            crate::Figure::Rects { rects: vec![rect(48.0, -2.0, 4.0, 4.0)], radius: 2.0 }
+        );
     }
 }

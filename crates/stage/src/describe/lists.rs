@@ -1,6 +1,6 @@
 //! Describes what consists of lists of items: inventories, machines, queues and dataflows.
 
-use netsplit_sim::scene::{TrayContents, Chip, Dataflow, Header, Inventory, Process, Queue, count};
+use netsplit_sim::scene::{Chip, Dataflow, Header, Inventory, Process, Queue, TrayContents, count};
 use netsplit_sim::text;
 
 use super::words::{MAX_ROWS, Words};
@@ -46,11 +46,12 @@ pub(super) fn queue(words: &Words<'_>, queue: &Queue, lines: &mut Vec<String>) {
         names.resize(names.len() + phase.items.len().saturating_sub(MAX_ROWS), String::new());
         lines.push(words.fact("speech-stage", &stage, &words.list(&names)));
         for tray in trays() {
-            let amounts =
-                tray.contents.iter().filter(|contents| contents.count > 0).map(|&TrayContents { count: amount, hue, fill }| {
+            let amounts = tray.contents.iter().filter(|contents| contents.count > 0).map(
+                |&TrayContents { count: amount, hue, fill }| {
                     let meaning = words.meaning(&Chip::default().hue(hue).fill(fill));
                     words.phrase(&text!("speech-amount", count = amount), &[&meaning])
-                });
+                },
+            );
             let who = Some(words.name(&tray.header)).filter(|name| !name.is_empty());
             let who = who.unwrap_or_else(|| words.text(&text!("speech-stage-name", name = stage)));
             let what = words.list(&Vec::from_iter(amounts));

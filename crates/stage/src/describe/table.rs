@@ -1,6 +1,6 @@
 //! Describes placement, versions and views.
 
-use netsplit_sim::scene::{ReplicaCount, BoardKind, Table};
+use netsplit_sim::scene::{BoardKind, ReplicaCount, Table};
 use netsplit_sim::text;
 
 use super::words::{MAX_ROWS, Words, add_to_group};

@@ -1,8 +1,10 @@
 //! Describes logs, key spaces and clocks.
 
-use netsplit_sim::time::Nanos;
-use netsplit_sim::scene::{AxisTick, BoardKind, Chip, Fill, Span, SpanForm, Track, Tracks, count, decimal, time};
+use netsplit_sim::scene::{
+    AxisTick, BoardKind, Chip, Fill, Span, SpanForm, Track, Tracks, count, decimal, time,
+};
 use netsplit_sim::text;
+use netsplit_sim::time::Nanos;
 
 use super::words::{MAX_ROWS, Words, add_to_group};
 use crate::painter::is_alarming;
@@ -148,8 +150,11 @@ impl Axis<'_> {
 
     /// Lists the axis's own labels within some ranges, such as the names of keys. Without any, returns the selector `none`.
     fn names(&self, ranges: &[(u64, u64)]) -> String {
-        let ticks =
-            self.tracks.ticks.iter().filter(|AxisTick { position: at, .. }| ranges.iter().any(|it| (it.0..it.1).contains(at)));
+        let ticks = self
+            .tracks
+            .ticks
+            .iter()
+            .filter(|AxisTick { position: at, .. }| ranges.iter().any(|it| (it.0..it.1).contains(at)));
         let names: Vec<String> = ticks.map(|AxisTick { label, .. }| self.words.text(label)).collect();
         if names.is_empty() { "none".to_owned() } else { self.words.list(&names) }
     }

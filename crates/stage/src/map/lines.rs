@@ -47,7 +47,8 @@ pub(super) fn draw_links(
 ) -> Vec<Line> {
     let snapshot = painter.snapshot;
     let mut lines = Vec::new();
-    let joins_servers = |link: &&Link| !snapshot.is_client(link.ends.from) && !snapshot.is_client(link.ends.to);
+    let joins_servers =
+        |link: &&Link| !snapshot.is_client(link.ends.from) && !snapshot.is_client(link.ends.to);
     let server_count = snapshot.actors.iter().filter(|actor| !actor.is_client).count();
     let is_mesh = snapshot.links.iter().filter(joins_servers).count() > server_count;
     for link in &snapshot.links {

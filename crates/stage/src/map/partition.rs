@@ -97,8 +97,10 @@ fn straight_cuts(
             let placed = nodes.iter().filter(|node| all.contains(&node.id));
             let placed: Vec<_> =
                 placed.map(|node| (node, behind.contains(&node.id) || side.contains(&node.id))).collect();
-            let drawn =
-                options.drawn_partitions.iter().find(|PartitionLine { fault: it, ends: line }| *it == fault && separates(*line, &placed));
+            let drawn = options
+                .drawn_partitions
+                .iter()
+                .find(|PartitionLine { fault: it, ends: line }| *it == fault && separates(*line, &placed));
             let line = drawn.map(|line| line.ends).or_else(|| straight_line(&placed, &titles, area))?;
             cuts.iter().all(|cut| !intersect(cut.line, line)).then_some((index, Cut { fault, line }))
         })?;

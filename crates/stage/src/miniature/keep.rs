@@ -1,6 +1,6 @@
 //! Decides which parts of a board, or of a map whose nodes have contents, a thumbnail keeps.
 
-use netsplit_sim::scene::{TrayContents, Board, Phase, Queue, Tone, Tray};
+use netsplit_sim::scene::{Board, Phase, Queue, Tone, Tray, TrayContents};
 
 use super::marks::{self, Kind, Mark};
 use crate::boards::headers;

@@ -86,7 +86,11 @@ pub(super) fn draw(projection: &Projection, marks: &[Mark]) -> Vec<Shape> {
             let placed = areas.find(|(area, _)| BOUNDS.inset(6.0, 0.0).encloses(*area) && is_free(*area));
             if let Some((area, _)) = placed {
                 // Lines pass behind the label.
-                shapes.push(Shape::new(Figure::Rects { rects: vec![area], radius: 0.0 }, Some(Color::STAGE.at(0.85)), None));
+                shapes.push(Shape::new(
+                    Figure::Rects { rects: vec![area], radius: 0.0 },
+                    Some(Color::STAGE.at(0.85)),
+                    None,
+                ));
                 taken.push(area);
                 texts.push(text);
             }

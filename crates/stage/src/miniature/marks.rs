@@ -75,7 +75,9 @@ pub(super) fn of_shapes(snapshot: &Snapshot, shapes: &[Shape]) -> Vec<Mark> {
                 add(shape.figure.clone(), bars[0].union(bars[1]));
             }
             Figure::Rects { rects: areas, radius } => {
-                areas.iter().for_each(|area| add(Figure::Rects { rects: vec![*area], radius: *radius }, *area));
+                areas
+                    .iter()
+                    .for_each(|area| add(Figure::Rects { rects: vec![*area], radius: *radius }, *area));
             }
             Figure::Paths(paths) => {
                 let points = paths.iter().flatten().map(|at| rect(at.x, at.y, 0.0, 0.0));
@@ -243,7 +245,10 @@ impl Mark {
                     if is_hollow && area.width > 8.0 { area.grow(-2.0) } else { area }
                 };
                 let limit = if self.kind == Kind::Symbol { f64::MAX } else { 10.0 };
-                Figure::Rects { rects: areas.iter().map(project).collect(), radius: (radius * zoom).min(limit) }
+                Figure::Rects {
+                    rects: areas.iter().map(project).collect(),
+                    radius: (radius * zoom).min(limit),
+                }
             }
             Figure::Paths(paths) if self.kind == Kind::Arrowhead => {
                 let tip = place(paths[0][0]);

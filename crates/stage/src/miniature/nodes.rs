@@ -1,8 +1,8 @@
 //! Draws a map of plain nodes for a thumbnail: a few named nodes that keep their relative places.
 
-use netsplit_sim::network::DirectedLink;
 use netsplit_sim::declare::Role;
 use netsplit_sim::math::sqrt;
+use netsplit_sim::network::DirectedLink;
 use netsplit_sim::view::Mark;
 
 use super::crop::Axis;
@@ -64,7 +64,11 @@ pub(super) fn draw(stage: &Painter<'_>, map: &Picture, messages: &[InFlight], ro
         .extend(nodes.iter().map(|node| node.body.trim_top(if has_crown(node) { -11.0 } else { 0.0 })));
     draw_connections(&mut painter, &mut picture);
     // The edges of a graph and the channels of a stream are neither links nor flows.
-    for route in map.lines.iter().filter(|line| !picture.has_line(line.from, line.to)).filter_map(|line| picture.route(line.from, line.to))
+    for route in map
+        .lines
+        .iter()
+        .filter(|line| !picture.has_line(line.from, line.to))
+        .filter_map(|line| picture.route(line.from, line.to))
     {
         painter.line(route.points(), Color::STRONG_LINE.stroke(1.0).faded(0.55));
     }
@@ -108,8 +112,7 @@ fn select(painter: &Painter<'_>, map: &Picture, capacity: usize) -> Vec<(NodePla
         subjects.contains(&actor.id) || actor.has_fault() || !actor.is_client && cut_off.contains(&actor.id)
     };
     let is_first = |actor: &Actor| painter.spotlight.subjects.first() == Some(&actor.name);
-    let is_linked =
-        |id: u32| subjects.iter().any(|it| map.has_line(*it, id));
+    let is_linked = |id: u32| subjects.iter().any(|it| map.has_line(*it, id));
 
     let mut nodes: Vec<(&NodePlace, &Actor)> =
         map.nodes.iter().filter_map(|place| Some((place, snapshot.actor(place.id)?))).collect();

@@ -45,7 +45,10 @@ fn rounded(figure: Figure) -> Figure {
                 let width = area.width.round().max(1.0);
                 rect(area.x.round(), area.y.round(), width, area.height.round().max(1.0))
             };
-            Figure::Rects { rects: areas.iter().map(round).collect(), radius: if is_plain { 0.0 } else { radius.round() } }
+            Figure::Rects {
+                rects: areas.iter().map(round).collect(),
+                radius: if is_plain { 0.0 } else { radius.round() },
+            }
         }
         Figure::Paths(paths) => {
             let round = |path: &Vec<Point>| {
@@ -66,7 +69,9 @@ fn absorb(target: &mut Shape, shape: &Shape) -> bool {
         return false;
     }
     match (&mut target.figure, &shape.figure) {
-        (Figure::Rects { rects: areas, radius }, Figure::Rects { rects: more, radius: other }) if (*radius - other).abs() < 0.5 => {
+        (Figure::Rects { rects: areas, radius }, Figure::Rects { rects: more, radius: other })
+            if (*radius - other).abs() < 0.5 =>
+        {
             areas.extend(more);
         }
         (Figure::Paths(paths), Figure::Paths(more)) if shape.fill.is_none() => paths.extend_from_slice(more),
@@ -81,7 +86,11 @@ mod tests {
     use crate::shape::Color;
 
     fn square(x: f64, size: f64, color: Color) -> Shape {
-        Shape::new(Figure::Rects { rects: vec![rect(x, 0.0, size, size)], radius: 1.0 }, Some(color.into()), None)
+        Shape::new(
+            Figure::Rects { rects: vec![rect(x, 0.0, size, size)], radius: 1.0 },
+            Some(color.into()),
+            None,
+        )
     }
 
     #[test]

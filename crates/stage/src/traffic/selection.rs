@@ -3,8 +3,8 @@
 //! Each line of the map has at most one message in each direction. A message that has been passed over stays hidden during
 //! playback, so that none appears halfway.
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::network::DirectedLink;
+use netsplit_sim::time::Nanos;
 
 use crate::picture::{Picture, Ports};
 use crate::snapshot::stand_in;
@@ -53,8 +53,9 @@ impl Selection {
         let previous = std::mem::take(&mut self.choices);
         let limit = MAX_MESSAGES.max(picture.nodes.iter().filter(|node| node.is_round).count());
         let tiles = first_tiles(picture);
-        let lane_of =
-            |DirectedLink { from, to }| [from, to].map(|it| stand_in(&tiles, stand_in(&picture.stand_ins, it)));
+        let lane_of = |DirectedLink { from, to }| {
+            [from, to].map(|it| stand_in(&tiles, stand_in(&picture.stand_ins, it)))
+        };
         let lines = Vec::from_iter(picture.lines.iter().copied().map(lane_of));
         for is_first_pass in [true, false] {
             for (index, &candidate) in candidates.iter().enumerate() {
@@ -96,8 +97,15 @@ mod tests {
     use super::*;
 
     fn chosen(selection: &mut Selection, messages: &[(u32, u64)], time: Option<u64>) -> Vec<(u32, u64)> {
-        let picture = Picture { lines: (1..30).map(|node| DirectedLink { from: 0, to: node }).collect(), ..Picture::default() };
-        let candidate = |&(to, sent): &(u32, u64)| Candidate { ends: DirectedLink { from: 0, to }, sent, is_stopped: false };
+        let picture = Picture {
+            lines: (1..30).map(|node| DirectedLink { from: 0, to: node }).collect(),
+            ..Picture::default()
+        };
+        let candidate = |&(to, sent): &(u32, u64)| Candidate {
+            ends: DirectedLink { from: 0, to },
+            sent,
+            is_stopped: false,
+        };
         let choices = selection.choose(&picture, &Vec::from_iter(messages.iter().map(candidate)), time);
         choices.iter().map(|choice| messages[choice.index]).collect()
     }

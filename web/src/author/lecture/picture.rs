@@ -22,7 +22,9 @@ pub fn save(cx: &mut Context, svg: &str, content: Content, is_replay: bool, form
     let extension = if format == ImageFormat::Png { "png" } else { "svg" };
     let name = format!("{}{act}{suffix}.{extension}", file_stem(&run_title(&cx.run).title));
     let is_saved = match format {
-        ImageFormat::Png => browser::download_svg_as_png(svg, Size { width: SIZE.0, height: SIZE.1 }, PIXEL_RATIO, &name),
+        ImageFormat::Png => {
+            browser::download_svg_as_png(svg, Size { width: SIZE.0, height: SIZE.1 }, PIXEL_RATIO, &name)
+        }
         ImageFormat::Svg => browser::download_text(svg, &name, "image/svg+xml"),
     };
     report_export(cx, is_saved, &name);

@@ -8,7 +8,7 @@ use netsplit_lab::scenario::lesson::{Answer, Question};
 use netsplit_lab::scene::{Counter, Tone};
 use netsplit_lab::stage::drawing::{Drawing, Paragraph};
 use netsplit_lab::stage::svg::{escape, group};
-use netsplit_lab::stage::{point, Color, LegendItem, Rect, Snapshot, bold, describe_board, rect, regular};
+use netsplit_lab::stage::{Color, LegendItem, Rect, Snapshot, bold, describe_board, point, rect, regular};
 
 use super::pane::Pane;
 use crate::play::story::caption::caption_heading;
@@ -187,7 +187,7 @@ impl Composer {
         drawing.paragraphs(text, &paragraphs);
         // The heading uses the margin, so that the caption stays in place.
         let corner = point(CONTENT.x, HEADING_TOP);
-let is_caption = matches!(content, Content::Caption(_));
+        let is_caption = matches!(content, Content::Caption(_));
         if session.original_story.is_some() {
             let heading =
                 if is_caption { caption_heading(session) } else { translate("story-with-fix", &[]) };

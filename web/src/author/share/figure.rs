@@ -111,7 +111,9 @@ impl FigureForm<'_> {
         let mut figure = self.figure.clone();
         let entries = list(&mut figure);
         let (chosen, count) = (entries.get(index), entries.len());
-        if let Some(own) = chosen.filter(|own| offers.iter().all(|Labeled { value: entry, .. }| entry != *own)) {
+        if let Some(own) =
+            chosen.filter(|own| offers.iter().all(|Labeled { value: entry, .. }| entry != *own))
+        {
             offers.push(Labeled { value: own.clone(), label: raw_message("share-figure-own").to_owned() });
         }
         let options = offers.iter().enumerate().map(|(position, Labeled { value: entry, label })| {

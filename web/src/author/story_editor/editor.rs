@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 use std::mem::replace;
 
-use netsplit_lab::{Nanos, Frame};
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::run::branches::diff::earliest_difference;
 use netsplit_lab::scenario::record::{FieldVisitor, Record};
 use netsplit_lab::scenario::{Duration, Scenario, from_value, json, to_value};
 use netsplit_lab::teach::story::MomentTime;
+use netsplit_lab::{Frame, Nanos};
 use serde_json::{Value, json};
 
 use super::compose::{Composed, compose, is_too_late, shortened};

@@ -5,7 +5,7 @@ use netsplit_lab::check::client_impact::impact_after_warm_up;
 use netsplit_lab::i18n::labels::promise_outcome;
 use netsplit_lab::i18n::text::translate_count;
 use netsplit_lab::scenario::{Moment, Scenario};
-use netsplit_lab::teach::story::{Reached, Lookahead, MomentTime};
+use netsplit_lab::teach::story::{Lookahead, MomentTime, Reached};
 
 use super::compose::without_story;
 use crate::build::design::entry::design_guarantees;

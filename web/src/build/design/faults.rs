@@ -12,7 +12,8 @@ use super::kinds::category_of;
 /// users are alone on their side, it counts for all sides but the one with the most parts.
 pub(super) fn node_faults(frame: &Frame, run: &Run<'_>, design: &Design, node: u32) -> Vec<BadgeFrame> {
     let badges = frame.nodes.iter().filter(|other| other.id == node).flat_map(|node| &node.badges);
-    let mut faults: Vec<_> = badges.filter(|BadgeFrame { kind, .. }| FaultType::from_id(kind).is_some()).cloned().collect();
+    let mut faults: Vec<_> =
+        badges.filter(|BadgeFrame { kind, .. }| FaultType::from_id(kind).is_some()).cloned().collect();
     let is_cut_off = frame.partitions.iter().any(|partition| {
         // Prefer a side that has both users and another part, then the one with the most parts, then the most nodes.
         let rank = |side: &&Vec<u32>| {

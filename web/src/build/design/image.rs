@@ -3,7 +3,7 @@
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::export::poster;
 use netsplit_lab::stage::drawing::{Drawing, Paragraph};
-use netsplit_lab::stage::{Size, Color, bold, point, rect};
+use netsplit_lab::stage::{Color, Size, bold, point, rect};
 
 use super::layout::MARGIN;
 use super::map::endpoints::Focus;

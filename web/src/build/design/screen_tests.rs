@@ -1,7 +1,7 @@
 //! The cards, the status line, the charts' headings and the timeline show the same figures for the same moment.
 
-use netsplit_lab::run::experiment::statistics::OperationCounts;
 use netsplit_lab::Experiment;
+use netsplit_lab::run::experiment::statistics::OperationCounts;
 use netsplit_lab::scenario::Compare;
 use serde_json::{Value, json};
 
@@ -194,7 +194,8 @@ fn the_strip_of_a_comparison_counts_timeouts_and_waiting_requests() {
     let rows = session.comparison_results().expect("a comparison").rows;
     let [a, b] = [0, 1].map(|run| RequestTotals::from_table(&rows, run));
     assert_eq!((a.ok, a.failed), (operations.ok, 0));
-    let OperationCounts { ok, failed, .. } = session.second_run().expect("a second run").experiment().operation_counts();
+    let OperationCounts { ok, failed, .. } =
+        session.second_run().expect("a second run").experiment().operation_counts();
     assert!(failed > 0 && (b.ok, b.failed) == (ok, failed), "{b:?}");
     // A's finished requests took under 10 ms, but its waiting ones make it the slower run.
     let [a, b] = [a, b].map(|totals| numbers(&totals.mean_latency.expect("requests"))[0]);

@@ -2,11 +2,11 @@
 
 use std::cell::OnceCell;
 
-use netsplit_lab::present::frame::BadgeFrame;
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::catalog::ids::Mark;
 use netsplit_lab::i18n::text::{render_attribute, render_text, translate, translate_count};
 use netsplit_lab::present::design::part_stats;
+use netsplit_lab::present::frame::BadgeFrame;
 use netsplit_lab::run::design::{Effect, Finding, PartStats, Run, Span, SpanKind};
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::design::{Category, Design, Part, StepKind};

@@ -1,9 +1,9 @@
 //! Shows how a sharded system distributes its keys: the load on each server, the share of keys that had to
 //! move, and the location of a key that the user enters.
 
-use netsplit_lab::present::frame::{MovedKeysFrame, FactFrame};
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::present::frame::{FactFrame, MovedKeysFrame};
 use netsplit_lab::{KeyFrame, ShardingFrame};
 use yew::prelude::*;
 
@@ -39,14 +39,16 @@ pub fn key_distribution(run: &Run, settings: &ChartSettings, dispatch: &Callback
     let shard_map = (!sharding.ranges.is_empty()).then(|| {
         structures::range_strip(raw_message("sharding-ownership"), &sharding.ranges, hues_are_shards)
     });
-    let moved_keys = sharding.moved.map(|MovedKeysFrame { share: measured, theory: expected, modulo: with_modulo_hashing }| {
-        let bars = [
-            Bar::new(raw_message("sharding-measured"), measured, MEASURED_HUE),
-            Bar::new(raw_message("sharding-expected"), expected, NEUTRAL_HUE),
-            Bar::new(raw_message("sharding-modulo"), with_modulo_hashing, NEUTRAL_HUE),
-        ];
-        section("sharding-keys-moved", bar_chart(&bars, None, hues_are_shards))
-    });
+    let moved_keys = sharding.moved.map(
+        |MovedKeysFrame { share: measured, theory: expected, modulo: with_modulo_hashing }| {
+            let bars = [
+                Bar::new(raw_message("sharding-measured"), measured, MEASURED_HUE),
+                Bar::new(raw_message("sharding-expected"), expected, NEUTRAL_HUE),
+                Bar::new(raw_message("sharding-modulo"), with_modulo_hashing, NEUTRAL_HUE),
+            ];
+            section("sharding-keys-moved", bar_chart(&bars, None, hues_are_shards))
+        },
+    );
     let location = run.session.as_ref().and_then(|session| session.find_key(&settings.lookup_key));
     let lookup = lookup_section(settings, location.as_ref(), dispatch);
     Some(el("div").class("ins").child(load).child(shard_map).child(moved_keys).child(lookup))

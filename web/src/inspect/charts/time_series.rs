@@ -12,7 +12,7 @@ use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::stage::chart::{Axes, Scale, TICK_FONT, linear_ticks, log_ticks};
 use netsplit_lab::stage::drawing::Drawing;
 use netsplit_lab::stage::{Align, Color, Rect, Stroke, point, rect};
-use netsplit_lab::{ChartLine, Chart, FaultBlock};
+use netsplit_lab::{Chart, ChartLine, FaultBlock};
 
 use super::window::{FaultSpan, PLOT_LEFT, PLOT_RIGHT, TimeWindow};
 use crate::ui::util::format;

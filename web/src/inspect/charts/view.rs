@@ -1,7 +1,7 @@
 //! Assembles the charts of the Metrics tab, and the charts that compare two runs.
 
-use netsplit_lab::{ChartLine, Chart};
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::{Chart, ChartLine};
 use yew::prelude::*;
 
 use super::model::{ChartMsg, ChartSettings};
@@ -94,8 +94,9 @@ pub fn comparison_chart(
 ) -> El {
     let window = whole_run_window(run);
     // The headings above the two stages already explain what A and B are.
-    let lines =
-        chart.lines.iter().zip(["A", "B"]).map(|(ChartLine { values: samples, .. }, name)| ChartLine { label: name.to_owned(), values: samples.clone() });
+    let lines = chart.lines.iter().zip(["A", "B"]).map(|(ChartLine { values: samples, .. }, name)| {
+        ChartLine { label: name.to_owned(), values: samples.clone() }
+    });
     let chart = Chart { lines: lines.collect(), ..chart.clone() };
     let drawing =
         TimeSeries::new(&chart, values, &window, plot_height, LineColors::ByRun).draw(&run.panels.faults);

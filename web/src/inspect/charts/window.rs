@@ -1,6 +1,6 @@
 //! The time window that all charts share, and its mapping to x coordinates.
 
-use netsplit_lab::{Nanos, FaultBlock, small};
+use netsplit_lab::{FaultBlock, Nanos, small};
 
 // The edges of the plot area, in a drawing that is 344 units wide.
 pub const PLOT_LEFT: f64 = 48.0;

@@ -5,8 +5,8 @@
 //! when the filters change. The *cursor* is the run's current position, which the timeline shows as the
 //! playhead. The list follows it until the user scrolls away.
 
-use netsplit_lab::present::event_log::{LogRow, FilteredLog, LogFilter, LogKind};
-use netsplit_lab::{Nanos, Experiment, LogEntry};
+use netsplit_lab::present::event_log::{FilteredLog, LogFilter, LogKind, LogRow};
+use netsplit_lab::{Experiment, LogEntry, Nanos};
 
 use crate::session::intent::FeatureMsg;
 
@@ -368,7 +368,9 @@ mod tests {
         log.refresh(&experiment);
         assert!(log.future_rows > 1_000);
         let row = log.future_rows - log.first_row;
-        assert!(log.rows[row].entry.time <= 100_000_000_000 && log.rows[row - 1].entry.time > 100_000_000_000);
+        assert!(
+            log.rows[row].entry.time <= 100_000_000_000 && log.rows[row - 1].entry.time > 100_000_000_000
+        );
         assert_eq!(log.pending_scroll, Some((log.future_rows - VISIBLE_FUTURE_ROWS) as f64 * ROW_HEIGHT));
     }
 
@@ -421,7 +423,8 @@ mod tests {
         log.choose_default_filter(&[9, 1, 0, 0, 0, 0]);
         log.refresh(&experiment);
         assert!(
-            log.kind_filter == KindFilter::Notable && log.rows.iter().all(|LogRow { entry, .. }| is_notable(entry))
+            log.kind_filter == KindFilter::Notable
+                && log.rows.iter().all(|LogRow { entry, .. }| is_notable(entry))
         );
         log.update(EventLogMsg::SetKindFilter(KindFilter::All), &experiment);
         log.choose_default_filter(&[9, 1, 0, 0, 0, 0]);

@@ -6,7 +6,7 @@
 
 use netsplit_lab::check::failures;
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::present::event_log::{LogRow, FilteredLog, LogKind};
+use netsplit_lab::present::event_log::{FilteredLog, LogKind, LogRow};
 use netsplit_lab::{LogEntry, NodeFrame};
 use yew::prelude::*;
 
@@ -121,7 +121,8 @@ fn entry_list(run: &Run, log: &EventLog, refs: &Refs, dispatch: &Callback<Intent
         rows_below as f64 * ROW_HEIGHT
     );
     // `aria-activedescendant` may only name a row that is in the DOM.
-    let active_line = log.selected_line.filter(|selected| log.rows.iter().any(|LogRow { line, .. }| line == selected));
+    let active_line =
+        log.selected_line.filter(|selected| log.rows.iter().any(|LogRow { line, .. }| line == selected));
     let rows = log.rows.iter().zip(log.first_row..).map(|(LogRow { line, entry }, row_index)| {
         row(run, log, dispatch, entry, *line, row_index)
             .attr("aria-posinset", (row_index + 1) as u64)

@@ -5,9 +5,9 @@
 
 use std::cmp::Ordering;
 
-use netsplit_lab::present::frame::{TimerFrame, WritesFrame};
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
-use netsplit_lab::{Nanos, Incarnation, NodeInternals};
+use netsplit_lab::present::frame::{TimerFrame, WritesFrame};
+use netsplit_lab::{Incarnation, Nanos, NodeInternals};
 
 use super::view::{property_row, section_title};
 use crate::ui::util::format;

@@ -2,9 +2,9 @@
 //!
 //! Message ids call an invariant violation a "breach".
 
-use netsplit_lab::present::frame::FactFrame;
 use netsplit_lab::Grade;
 use netsplit_lab::i18n::text::{condition_name, invariant_name, raw_message, translate};
+use netsplit_lab::present::frame::FactFrame;
 use yew::prelude::*;
 
 use super::view::{property_row, section_title};
@@ -33,7 +33,8 @@ pub fn view(run: &Run, dispatch: &Callback<Intent>, index: usize) -> El {
             el("button").class("link").emit_on_click(dispatch, UiMsg::Select(Selection::Node(node.id)));
         let facts = session.inspect_node(node.id).facts;
         let first_facts = facts.into_iter().take(MAX_FACTS_PER_NODE);
-        let facts: Vec<String> = first_facts.map(|FactFrame { label, value }| format!("{label} {value}")).collect();
+        let facts: Vec<String> =
+            first_facts.map(|FactFrame { label, value }| format!("{label} {value}")).collect();
         let details = if facts.is_empty() { node.name_in_words.clone() } else { facts.join(", ") };
         let description = if node.state.is_empty() { details } else { format!("{}. {details}", node.state) };
         Some(property_row(link.child(name), description))

@@ -3,9 +3,9 @@
 //! A *fact* is a labeled value that a node reports, such as its term. Its *caption* is the second line of
 //! text inside the node on the stage.
 
-use netsplit_lab::present::frame::FactFrame;
 use netsplit_lab::NodeFrame;
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::present::frame::FactFrame;
 use netsplit_lab::present::node_diff::{FieldChange, NodeDiff};
 
 use super::view::{property_row, section_title};

@@ -5,7 +5,10 @@
 
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
-use netsplit_lab::present::frame::{CellFrame, QueueFrame, BadgeFrame, TableRowFrame, TreeFrame, FactFrame, StripFrame, TableFrame, NodeStatus};
+use netsplit_lab::present::frame::{
+    BadgeFrame, CellFrame, FactFrame, NodeStatus, QueueFrame, StripFrame, TableFrame, TableRowFrame,
+    TreeFrame,
+};
 use netsplit_lab::scenario::Target;
 use netsplit_lab::{NodeFrame, capabilities_of};
 use yew::prelude::*;
@@ -50,7 +53,9 @@ pub fn view(run: &Run, ui: &Ui, dispatch: &Callback<Intent>, node: &NodeFrame) -
             } else {
                 raw_message("field-state")
             }))
-            .children(node.facts.iter().map(|FactFrame { label, value }| last_change::fact_row(diff, label, value)))
+            .children(
+                node.facts.iter().map(|FactFrame { label, value }| last_change::fact_row(diff, label, value)),
+            )
     };
     let machine_sections = node.internals.as_deref().map(|machine| {
         fragment()
@@ -83,9 +88,15 @@ pub fn view(run: &Run, ui: &Ui, dispatch: &Callback<Intent>, node: &NodeFrame) -
         .child((!node.cells.is_empty()).then(|| log_section(node, hues_are_shards)))
         .child(upper_machine_sections)
         .children(
-            node.strips.iter().map(|StripFrame { title: name, ranges }| structures::range_strip(name, ranges, hues_are_shards)),
+            node.strips.iter().map(|StripFrame { title: name, ranges }| {
+                structures::range_strip(name, ranges, hues_are_shards)
+            }),
         )
-        .children(node.trees.iter().map(|TreeFrame { title: name, rows }| structures::tree(name, rows, hues_are_shards)))
+        .children(
+            node.trees
+                .iter()
+                .map(|TreeFrame { title: name, rows }| structures::tree(name, rows, hues_are_shards)),
+        )
         .children(tables)
         .child(lower_machine_sections)
 }

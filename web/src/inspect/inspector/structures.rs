@@ -2,7 +2,7 @@
 //!
 //! A *hue* is a number that selects a color. It identifies a shard if `hues_are_shards`, or else a term.
 
-use netsplit_lab::present::frame::{TreeRowFrame, RangeFrame};
+use netsplit_lab::present::frame::{RangeFrame, TreeRowFrame};
 
 use super::view::section_title;
 use crate::ui::util::format;
@@ -91,7 +91,12 @@ mod tests {
 
     #[test]
     fn ranges_are_summed_per_owner() {
-        let range = |label: &str, size: u32| RangeFrame { label: label.to_owned(), width: size, hue: 1, is_stable: true };
+        let range = |label: &str, size: u32| RangeFrame {
+            label: label.to_owned(),
+            width: size,
+            hue: 1,
+            is_stable: true,
+        };
         let ranges = [range("n1", 10), range("n2", 30), range("n1", 40), range("n3", 20)];
         assert_eq!(describe_shares(&ranges, 100.0), "n1 50 %, n2 30 %, n3 20 %");
     }

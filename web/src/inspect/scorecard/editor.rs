@@ -4,7 +4,7 @@ use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::catalogue::{ParamDecl, PatternDecl};
 use netsplit_lab::scenario::{Scenario, json, to_value};
-use netsplit_lab::teach::scorecard::{ColumnGroup, Change, Heading, List, Scorecard, Table};
+use netsplit_lab::teach::scorecard::{Change, ColumnGroup, Heading, List, Scorecard, Table};
 use serde_json::{Value, json};
 use yew::prelude::*;
 
@@ -200,8 +200,7 @@ impl Form<'_> {
 
     fn column_chooser(&self) -> El {
         let named = |column: Value| (column["name"].as_str().unwrap_or_default().to_owned(), column);
-        let group =
-            |ColumnGroup { name, columns }| (name, columns.into_iter().map(named).collect());
+        let group = |ColumnGroup { name, columns }| (name, columns.into_iter().map(named).collect());
         self.chooser(
             List::Columns,
             "scorecard-page-add-column",

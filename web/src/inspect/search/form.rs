@@ -1,10 +1,10 @@
 //! The user's choices for a search: the guarantee, the faults, the starting point and the number of runs.
 
-use netsplit_lab::{Nanos, Experiment};
 use netsplit_lab::batch::search::{self, DEFAULT_RUNS, Goal, Interleavings, Query};
 use netsplit_lab::i18n::labels;
 use netsplit_lab::i18n::text::{lookup, translate};
 use netsplit_lab::scenario::Scenario;
+use netsplit_lab::{Experiment, Nanos};
 
 /// The choices for "Stop after".
 pub const RUN_LIMITS: [u64; 4] = [100, 1000, DEFAULT_RUNS, 100_000];

@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use netsplit_lab::run::marks::EventMark;
-use netsplit_lab::{Nanos, CapAnalysis, CheckResult, Measurement, WitnessContext};
+use netsplit_lab::{CapAnalysis, CheckResult, Measurement, Nanos, WitnessContext};
 use netsplit_on_demand::part;
 
 use crate::session::intent::FeatureMsg;

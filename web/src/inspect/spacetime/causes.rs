@@ -10,7 +10,7 @@ use netsplit_lab::StringId;
 use netsplit_lab::catalog::ids::{EventKind, IntervalStyle};
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::present::causality::{CausalPast, CausalStep};
-use netsplit_lab::present::spacetime::{VectorEntry, ClockSample, Lane};
+use netsplit_lab::present::spacetime::{ClockSample, Lane, VectorEntry};
 use yew::prelude::*;
 
 use super::model::{Diagram, DiagramMsg};
@@ -159,8 +159,11 @@ fn clock_list(diagram: &Diagram, step: &CausalStep) -> Option<El> {
     let logical_time = diagram.data.logical_time(step.event)?;
     let name_of =
         |node: u32| find_lane(diagram, node).map_or(raw_message("why-faults"), |lane| lane.name.as_str());
-    let vector: Vec<String> =
-        logical_time.vector.iter().map(|VectorEntry { node, events: count }| format!("{} {count}", name_of(*node))).collect();
+    let vector: Vec<String> = logical_time
+        .vector
+        .iter()
+        .map(|VectorEntry { node, events: count }| format!("{} {count}", name_of(*node)))
+        .collect();
     let lane = find_lane(diagram, step.node);
     let local_time = match lane.and_then(|lane| local_time(lane, step.time)) {
         Some(time) => format::time(time),
@@ -182,7 +185,8 @@ fn clock_list(diagram: &Diagram, step: &CausalStep) -> Option<El> {
 /// `None` before the first sample and after the last.
 fn local_time(lane: &Lane, time: u64) -> Option<u64> {
     let next_index = lane.clock.partition_point(|sample| sample.time <= time);
-    let &ClockSample { time: start_time, reading: start_reading } = lane.clock.get(next_index.checked_sub(1)?)?;
+    let &ClockSample { time: start_time, reading: start_reading } =
+        lane.clock.get(next_index.checked_sub(1)?)?;
     match lane.clock.get(next_index) {
         Some(&ClockSample { time: end_time, reading: end_reading }) if end_time > start_time => {
             let fraction = (time - start_time) as f64 / (end_time - start_time) as f64;

@@ -6,8 +6,8 @@
 //! With a selected event, the diagram is drawn in two *passes*: first the unrelated events, faded, and then
 //! the event's causal past. Each pass has its own image.
 
-use netsplit_lab::present::spacetime::ArrowPath;
 use netsplit_lab::NO_NODE;
+use netsplit_lab::present::spacetime::ArrowPath;
 use netsplit_lab::present::spacetime::drawing::Emphasis;
 use netsplit_raster::{Color, Raster};
 use wasm_bindgen::{Clamped, JsCast};

@@ -6,7 +6,7 @@
 use netsplit_lab::catalog::ids::EventKind;
 use netsplit_lab::present::causality::CausalStep;
 use netsplit_lab::present::spacetime::{MessageArrow, SpaceTime};
-use netsplit_lab::{Nanos, NO_EVENT, Experiment, small};
+use netsplit_lab::{Experiment, NO_EVENT, Nanos, small};
 
 /// The part of a diagram that is drawn.
 pub struct Focus {

@@ -25,7 +25,6 @@ pub(super) const MAX_WINDOW_NS: u64 = 120_000_000_000;
 pub(super) const CURSOR_FRACTION: f64 = 0.72;
 pub(super) const ZOOM_STEP_FACTOR: f64 = 1.5;
 
-
 /// A user action in the diagram. An `anchor` is the fraction of the width that stays fixed while zooming.
 #[derive(Clone, Debug, PartialEq)]
 pub enum DiagramMsg {

@@ -1,8 +1,8 @@
 //! The diagram's selected event: its causes and effects, and the ways to move to another one.
 
-use netsplit_lab::{NO_NODE, NO_EVENT, Experiment};
 use netsplit_lab::present::causality::{self, CausalStep};
 use netsplit_lab::present::spacetime::{EventDot, MessageArrow};
+use netsplit_lab::{Experiment, NO_EVENT, NO_NODE};
 
 use super::focus::{Focus, exchange_start};
 use super::model::{CURSOR_FRACTION, Diagram, MAX_WINDOW_NS, MIN_WINDOW_NS};
@@ -155,7 +155,8 @@ impl Diagram {
             return Some(origin.cause).filter(|cause| *cause != NO_EVENT);
         }
         // An arrow leads from `cause`, the sending event, to `event`, the arrival.
-        let delivered = self.data.arrows.iter().find(|arrow| arrow.cause == origin.event && arrow.event != NO_EVENT);
+        let delivered =
+            self.data.arrows.iter().find(|arrow| arrow.cause == origin.event && arrow.event != NO_EVENT);
         let any_effect =
             || self.data.events.iter().find(|dot| dot.cause == origin.event).map(|dot| dot.event);
         delivered.map(|arrow| arrow.event).or_else(any_effect)

@@ -1,7 +1,7 @@
 //! Tests of the diagram's window and selection.
 
 use netsplit_lab::present::causality::CausalStep;
-use netsplit_lab::{NO_EVENT, Experiment, default_scenario};
+use netsplit_lab::{Experiment, NO_EVENT, default_scenario};
 
 use super::model::{Diagram, DiagramMsg, TimeWindow, ZOOM_STEP_FACTOR};
 use super::selection::{CauseGroup, group_repeated_causes};
@@ -54,8 +54,11 @@ fn keys_walk_along_lanes_and_messages() {
         assert_eq!(diagram.selected_step().expect("selected").node, node);
     }
     // Follow a message to its arrival and back.
-    let arrow =
-        diagram.data.arrows.iter().find(|arrow| arrow.event != NO_EVENT && diagram.find_dot(arrow.cause).is_some());
+    let arrow = diagram
+        .data
+        .arrows
+        .iter()
+        .find(|arrow| arrow.event != NO_EVENT && diagram.find_dot(arrow.cause).is_some());
     let (sender, arrived) = arrow
         .map(|arrow| (arrow.cause, arrow.event))
         .expect("a message was sent and delivered in the window");

@@ -102,7 +102,8 @@ pub fn reveal_in_diagram(diagram: &mut Diagram, cx: &mut Context) {
     let Some(session) = cx.run.session.as_mut().filter(|_| cx.ui.shows_diagram()) else { return };
     // In a lesson, finding that event may be the task.
     let key_event = || cx.ui.lesson.is_none().then(|| key_event(session.experiment())).flatten();
-    let chosen = cx.run.selected_event.map(|event| KeyEvent { event, reason: String::new() }).or_else(key_event);
+    let chosen =
+        cx.run.selected_event.map(|event| KeyEvent { event, reason: String::new() }).or_else(key_event);
     if let Some(KeyEvent { event, reason }) = chosen.filter(|it| diagram.selected_event() != Some(it.event)) {
         session.playback.set_playing(false);
         diagram.open_on(session.experiment(), event);

@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::batch::sweep::{EndpointMetric, SeedResult, without_seed};
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::i18n::text::{lookup, translate};
 use netsplit_lab::scenario::Scenario;
 use netsplit_on_demand::{on_demand, part};
@@ -294,7 +294,9 @@ impl SweepSheet {
 
 /// Returns a metric's display name. `system_metrics` holds the ids and names of the system's own metrics.
 pub fn metric_label(metric: &str, system_metrics: &[Labeled<String>]) -> String {
-    if let Some(Labeled { label: name, .. }) = system_metrics.iter().find(|Labeled { value: id, .. }| id == metric) {
+    if let Some(Labeled { label: name, .. }) =
+        system_metrics.iter().find(|Labeled { value: id, .. }| id == metric)
+    {
         return name.clone();
     }
     if let Some(metric) = EndpointMetric::from_id(metric) {

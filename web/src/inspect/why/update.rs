@@ -3,11 +3,11 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use netsplit_lab::{Nanos, capabilities_of};
 use netsplit_lab::check::failures;
 use netsplit_lab::present::causality::event_at;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::explanation::Question;
+use netsplit_lab::{Nanos, capabilities_of};
 
 use super::entry::{EXPLAIN_RUNNER, Why};
 use super::job::ExplainJob;

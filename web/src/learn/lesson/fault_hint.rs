@@ -1,11 +1,11 @@
 //! Tells the learner what to select on the map, and what its menu offers in this step.
 
-use netsplit_lab::teach::lesson::Tools;
 use netsplit_lab::capabilities_of;
 use netsplit_lab::catalog::action_params::is_kubectl_kind;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::catalogue::TargetKind;
 use netsplit_lab::teach::lesson;
+use netsplit_lab::teach::lesson::Tools;
 
 use crate::session::context::ui::Ui;
 use crate::session::course::model::ActiveLesson;

@@ -88,7 +88,9 @@ fn condition_texts(run: &Run, active: &ActiveLesson) -> Vec<String> {
             text = translate("lesson-in-this-step", &[("condition", text)]);
         }
         let value = match &condition {
-            StopCondition::Metric { id, threshold: limit, .. } if experiment.finished() && !active.goal_satisfied() => {
+            StopCondition::Metric { id, threshold: limit, .. }
+                if experiment.finished() && !active.goal_satisfied() =>
+            {
                 let total_limit = active.conditions.get(index).and_then(|it| it.above.or(it.below));
                 breakpoints::metric_value(experiment, id)
                     .zip(total_limit)

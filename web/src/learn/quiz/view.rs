@@ -1,7 +1,7 @@
 //! The card with a question, and the score on the end card.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::teach::lesson::{FirstTryScore, Answer, Lesson};
+use netsplit_lab::teach::lesson::{Answer, FirstTryScore, Lesson};
 use yew::prelude::*;
 
 use super::entry::QuizMsg;

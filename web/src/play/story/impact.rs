@@ -1,9 +1,9 @@
 //! Summarizes a run's impact on clients and plots each request's latency, for a story that has no `ending`.
 
-use netsplit_lab::run::marks::Period;
 use netsplit_lab::check::client_impact::{ClientImpact, RequestWait, format_wait};
 use netsplit_lab::i18n::numbers::format_count;
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::run::marks::Period;
 
 use crate::session::run::model::Run;
 use crate::session::simulation::lookahead::Lookahead;

@@ -1,6 +1,6 @@
 //! The timeline's geometry: maps times to x coordinates and lanes to y coordinates.
 
-use netsplit_lab::{Nanos, FaultBlock, small};
+use netsplit_lab::{FaultBlock, Nanos, small};
 
 use crate::session::context::ui::Ui;
 use crate::session::run::model::Run;

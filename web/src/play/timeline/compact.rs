@@ -2,8 +2,8 @@
 //!
 //! A *band* is an interval during which a node had a role, such as leader.
 
-use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::catalog::defaults::hues_are_shards;
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::i18n::text::translate;
 use yew::prelude::*;
 

@@ -7,8 +7,8 @@
 //! *amounts*, a bar chart of a quantity over time. A design has a lane of response times instead of amounts.
 //! A *branch* is an alternative history of the run.
 
-use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::catalog::defaults::hues_are_shards;
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::{AmountLane, Band};
 use yew::prelude::*;
@@ -207,15 +207,16 @@ impl SystemLanes<'_> {
 
     /// Draws the lanes, starting at the index `first_lane`. Amounts share their scale with those of `other_run`.
     fn draw(&self, axis: &Axis, first_lane: usize, other_run: Option<&Self>, hues_are_shards: bool) -> El {
-        let band_lanes = self.band_lanes.iter().zip(first_lane..).map(|(Labeled { value: id, label }, lane)| {
-            fragment().child(lane_label(axis, &self.role.prefix_label(label), lane)).child(lane_bands(
-                axis,
-                self.bands,
-                id,
-                axis.lane_area(lane),
-                hues_are_shards,
-            ))
-        });
+        let band_lanes =
+            self.band_lanes.iter().zip(first_lane..).map(|(Labeled { value: id, label }, lane)| {
+                fragment().child(lane_label(axis, &self.role.prefix_label(label), lane)).child(lane_bands(
+                    axis,
+                    self.bands,
+                    id,
+                    axis.lane_area(lane),
+                    hues_are_shards,
+                ))
+            });
         let run_class = if self.role == RunRole::B { "amount rb" } else { "amount ra" };
         let amount_lanes =
             self.amounts.iter().zip(first_lane + self.band_lanes.len()..).map(|(amounts, lane)| {

@@ -4,9 +4,9 @@
 //! main run and run B is the second one. In field names, plain `violations` are consistency violations, and
 //! in message ids, a "breach" is an invariant violation.
 
-use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::Grade;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::run::marks::EventMark;
 use yew::prelude::*;
 
 use super::axis::{Axis, lane_label};

@@ -3,13 +3,15 @@
 //! The grades come from the checks behind `netsplit run`'s report. Those read the whole history, so during playback they
 //! are repeated only now and then, and whenever the online checker or an invariant reports a new kind of violation.
 
-use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::catalog::ids::{Aspect, Condition};
 use netsplit_lab::check::promises::check_declared;
 use netsplit_lab::i18n::labels::{promise, promise_outcome};
 use netsplit_lab::i18n::text::{invariant_name, language, translate, translate_count};
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::teach::explanation::Question;
-use netsplit_lab::{Nanos, ACKED_WRITES_SURVIVE, CheckResult, Consistency, DURABLE, Experiment, FaultBlock, Grade};
+use netsplit_lab::{
+    ACKED_WRITES_SURVIVE, CheckResult, Consistency, DURABLE, Experiment, FaultBlock, Grade, Nanos,
+};
 
 use crate::inspect::sheets::model::SheetMsg;
 use crate::session::context::ui::Ui;
@@ -318,7 +320,7 @@ impl<'a> Marks<'a> {
 
     /// Whether this is the property that the online checker found to be violated.
     fn is_anomaly(&self, result: &CheckResult) -> bool {
-let is_first = |mark: &EventMark| result.first.is_some_and(|first| first.event == mark.event);
+        let is_first = |mark: &EventMark| result.first.is_some_and(|first| first.event == mark.event);
         // A weaker model can fail at the same operation, but the online checker does not report on it.
         is_violation(result.grade)
             && result.id != DURABLE
@@ -334,7 +336,9 @@ let is_first = |mark: &EventMark| result.first.is_some_and(|first| first.event =
             self.invariants.iter().rev().find(|mark| is_related(mark))
         };
         latest(&|mark| mark.id == if is_loss { ACKED_WRITES_SURVIVE } else { &result.id })
-            .or_else(|| latest(&|mark| result.first.is_some_and(|EventMark { event, .. }| event == mark.first_event)))
+            .or_else(|| {
+                latest(&|mark| result.first.is_some_and(|EventMark { event, .. }| event == mark.first_event))
+            })
             .or_else(|| {
                 latest(&|mark| {
                     algorithm.invariants.iter().any(|tie| tie.id == mark.id && tie.promise == result.id)

@@ -1,8 +1,8 @@
 //! Plots the cumulative latency distribution of two compared runs on a logarithmic axis, and marks their p99.
 
-use netsplit_lab::run::recording::LatencyPoint;
 use netsplit_lab::batch::compare::LatencyCurve;
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::run::recording::LatencyPoint;
 use netsplit_lab::stage::chart::{Axes, Scale, TICK_FONT, log_ticks};
 use netsplit_lab::stage::drawing::Drawing;
 use netsplit_lab::stage::{Align, Color, Rect, bold, point, rect};
@@ -61,7 +61,9 @@ fn p99(curve: &LatencyCurve) -> Option<f64> {
 fn describe(curve: &LatencyCurve) -> String {
     match (p99(curve), curve.last()) {
         (Some(ms), _) => translate("compare-within", &[("time", format::duration(to_rounded_ns(ms)))]),
-        (None, Some(LatencyPoint { share, .. })) => translate("compare-ever", &[("share", format::percent(*share))]),
+        (None, Some(LatencyPoint { share, .. })) => {
+            translate("compare-ever", &[("share", format::percent(*share))])
+        }
         (None, None) => raw_message("compare-no-values").to_owned(),
     }
 }

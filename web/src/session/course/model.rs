@@ -10,10 +10,10 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scenario::{BreakpointSpec, Scenario, View, design};
 use netsplit_lab::stage::Snapshot;
-use netsplit_lab::teach::lesson::{SolvedRun, Tools, 
-    self, Answer, Attempt, Goal, Lesson, Solution, Step, earliest_goal_time, learner_edits,
+use netsplit_lab::teach::lesson::{
+    self, Answer, Attempt, Goal, Lesson, Solution, SolvedRun, Step, Tools, earliest_goal_time, learner_edits,
 };
-use netsplit_lab::{Nanos, Experiment, Frame};
+use netsplit_lab::{Experiment, Frame, Nanos};
 
 use super::result::{ResultCard, take_result};
 use crate::session::settings::faults::POWER_CUT;
@@ -473,7 +473,8 @@ mod tests {
             "the answer is not graded before the goal is reached"
         );
         let goal = active.goal().expect("a goal").clone();
-        let SolvedRun { experiment, .. } = lesson::solve(experiment, &goal, &goal.solution).expect("the solution works");
+        let SolvedRun { experiment, .. } =
+            lesson::solve(experiment, &goal, &goal.solution).expect("the solution works");
         assert!(active.check_goal(&experiment) && !active.is_step_complete() && active.awaits_answer());
         assert_eq!(active.explained_answer, Some(wrong));
         let answers = &active.step().question.as_ref().expect("a question").answers;
@@ -523,7 +524,8 @@ mod tests {
         let mut active = open_lesson("challenge-two-leaders");
         let experiment = start_step(&mut active);
         let goal = active.goal().expect("a goal").clone();
-        let SolvedRun { experiment, .. } = lesson::solve(experiment, &goal, &goal.solution).expect("the solution works");
+        let SolvedRun { experiment, .. } =
+            lesson::solve(experiment, &goal, &goal.solution).expect("the solution works");
         active.record_answer(1);
         assert!(active.check_goal(&experiment) && active.run_to_continue(&experiment).is_some());
         active.record_completed_step();
@@ -571,7 +573,8 @@ mod tests {
         extra_fault.kind = "crash".to_owned();
         extra_fault.target = netsplit_lab::scenario::Target::Node("n2".to_owned());
         solution.faults.insert(0, extra_fault);
-        let SolvedRun { experiment, .. } = lesson::solve(experiment, &goal, &solution).expect("the solution works");
+        let SolvedRun { experiment, .. } =
+            lesson::solve(experiment, &goal, &solution).expect("the solution works");
         assert!(!active.check_goal(&experiment) && !active.is_step_complete());
         assert!(
             active.rejection_reason.as_ref().is_some_and(|reason| reason.contains("2 faults")),

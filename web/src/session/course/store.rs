@@ -8,7 +8,7 @@ use std::cell::RefCell;
 
 use netsplit_lab::gallery::is_lesson;
 use netsplit_lab::scenario::url_params::parameter;
-use netsplit_lab::teach::lesson::{FirstTryScore, Attempt};
+use netsplit_lab::teach::lesson::{Attempt, FirstTryScore};
 use serde_json::{Value, json};
 
 use super::model::ActiveLesson;

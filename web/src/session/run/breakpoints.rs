@@ -9,7 +9,7 @@ use netsplit_lab::present::breakpoint_choices::{fact_label, metric_choices, prom
 use netsplit_lab::run::breakpoints::{Breakpoint, PromiseOutcome, StopCondition};
 use netsplit_lab::scenario::Duration;
 use netsplit_lab::scenario::json::parse_number;
-use netsplit_lab::{Nanos, Experiment, LegendEntry, StringId};
+use netsplit_lab::{Experiment, LegendEntry, Nanos, StringId};
 
 use crate::session::intent::FeatureMsg;
 use crate::ui::util::format;
@@ -316,12 +316,20 @@ impl Breakpoints {
             BreakpointKind::Metric => {
                 let threshold = parse_number(&normalize_input(self.field(FormField::Threshold)))
                     .ok_or("break-wants-limit")?;
-                StopCondition::Metric { id: self.field(FormField::Metric).to_owned(), above: self.field(FormField::Comparison) == "above", threshold }
+                StopCondition::Metric {
+                    id: self.field(FormField::Metric).to_owned(),
+                    above: self.field(FormField::Comparison) == "above",
+                    threshold,
+                }
             }
             BreakpointKind::Promise if self.field(FormField::Promise).is_empty() => {
                 return Err("break-wants-promise");
             }
-            BreakpointKind::Promise => StopCondition::Promise { id: self.field(FormField::Promise).to_owned(), outcome: PromiseOutcome::from_id(self.field(FormField::Grade)).unwrap_or(PromiseOutcome::Violated) },
+            BreakpointKind::Promise => StopCondition::Promise {
+                id: self.field(FormField::Promise).to_owned(),
+                outcome: PromiseOutcome::from_id(self.field(FormField::Grade))
+                    .unwrap_or(PromiseOutcome::Violated),
+            },
             BreakpointKind::Answered => {
                 let percentage = parse_number(&normalize_input(self.field(FormField::Percentage)))
                     .filter(|percentage| (0.0..=100.0).contains(percentage));
@@ -339,7 +347,11 @@ impl Breakpoints {
                     return Err("break-wants-value");
                 }
                 // Conditions store the value in English, whatever the display language.
-                StopCondition::Fact { node: node().unwrap_or(0), label: self.field(FormField::FactLabel).to_owned(), value: to_english(value) }
+                StopCondition::Fact {
+                    node: node().unwrap_or(0),
+                    label: self.field(FormField::FactLabel).to_owned(),
+                    value: to_english(value),
+                }
             }
         })
     }
@@ -508,12 +520,16 @@ mod tests {
             Experiment::open(&netsplit_lab::default_scenario("leader_election", "raft")).expect("valid");
         let legend = experiment.instance().legend();
         let describe = |condition: StopCondition| describe_breakpoint(&condition, &experiment, &legend);
-        assert_eq!(describe(StopCondition::Event { kind: "lost".to_owned(), node: Some(1) }), "A message is lost (n2)");
+        assert_eq!(
+            describe(StopCondition::Event { kind: "lost".to_owned(), node: Some(1) }),
+            "A message is lost (n2)"
+        );
         assert_eq!(
             describe(StopCondition::Metric { id: "failed".to_owned(), above: true, threshold: 2.0 }),
             "The metric “Failed operations” rises above 2"
         );
-        let describe_promise = |grade| describe(StopCondition::Promise { id: "live".to_owned(), outcome: grade });
+        let describe_promise =
+            |grade| describe(StopCondition::Promise { id: "live".to_owned(), outcome: grade });
         assert_eq!(describe_promise(PromiseOutcome::Kept), "The system keeps making progress");
         assert_eq!(describe_promise(PromiseOutcome::Violated), "The system stops making progress");
         assert_eq!(
@@ -526,15 +542,20 @@ mod tests {
         );
         let describe_goal =
             |condition: StopCondition| describe_goal_condition(&condition, &experiment, &legend);
-        let count =
-            |id: &str, is_above, limit| describe_goal(StopCondition::Metric { id: id.to_owned(), above: is_above, threshold: limit });
+        let count = |id: &str, is_above, limit| {
+            describe_goal(StopCondition::Metric { id: id.to_owned(), above: is_above, threshold: limit })
+        };
         assert_eq!(count("leaders", true, 0.0), "There is a leader");
         assert_eq!(count("leaders", true, 0.5), "The metric “Leaders” is above 0.5");
         assert_eq!(count("up", false, 3.0), "Fewer than 3 servers are running");
         assert_eq!(count("endpoints", true, 5.0), "6 pods get requests");
         assert_eq!(count("failed", false, 1.0), "No request fails");
         assert_eq!(
-            describe_goal(StopCondition::Fact { node: 0, label: "state".to_owned(), value: "crashed".to_owned() }),
+            describe_goal(StopCondition::Fact {
+                node: 0,
+                label: "state".to_owned(),
+                value: "crashed".to_owned()
+            }),
             "n1 has crashed"
         );
     }

@@ -2,7 +2,7 @@
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::design::Objective;
-use netsplit_lab::{Nanos, CheckResult, Grade};
+use netsplit_lab::{CheckResult, Grade, Nanos};
 
 use crate::session::intent::Intent;
 

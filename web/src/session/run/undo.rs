@@ -5,10 +5,10 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use netsplit_lab::{Nanos, gallery};
 use netsplit_lab::i18n::text::language;
 use netsplit_lab::scenario::document::View;
 use netsplit_lab::scenario::{Scenario, from_value, json, to_value};
+use netsplit_lab::{Nanos, gallery};
 use serde_json::{Value, json};
 
 use super::rename::Rename;

@@ -3,9 +3,9 @@
 //! The *cursor* is the simulated time on display (ns). The *lookahead* is a copy of the run that simulates
 //! ahead of it, to choose the automatic speed. The *second run* is the other run of a comparison.
 
-use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::run::experiment::bookmark::matches_saved_hash;
 use netsplit_lab::run::experiment::pacing::position_before;
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::{SeekTarget, capabilities_of};
 
 use super::playback::Direction;

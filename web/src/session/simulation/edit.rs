@@ -6,8 +6,8 @@
 //! User-written code is too slow to replay during an edit. There, an edit leaves the cursor at a snapshot, and a
 //! seek brings it back over several frames.
 
-use netsplit_lab::run::branches::Edited;
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::run::branches::Edited;
 use netsplit_lab::run::experiment::Editor;
 use netsplit_lab::scenario::{Action, Fault, Problems};
 use netsplit_lab::{BranchFrame, Experiment, SeekTarget, capabilities_of};
@@ -247,7 +247,8 @@ impl Session {
         if self.viewed_until <= time && time == self.now() {
             self.branches.discard_future();
         }
-        let Edited { result: value, new_branch } = self.branches.edit(|experiment| change(&mut editor(experiment, time)))?;
+        let Edited { result: value, new_branch } =
+            self.branches.edit(|experiment| change(&mut editor(experiment, time)))?;
         self.new_branch_name = new_branch.and_then(|id| self.branch_info(id)).map(|branch| branch.name);
         self.viewed_until = time;
         self.finish_edit(time)?;

@@ -6,10 +6,10 @@
 
 use std::rc::Rc;
 
-use netsplit_lab::{Nanos, capabilities_of};
 use netsplit_lab::check::client_impact::ClientImpact;
 use netsplit_lab::scenario::{BreakpointSpec, Moment, Scenario};
-use netsplit_lab::teach::story::{Reached, self, MomentTime, PlaybackPlan};
+use netsplit_lab::teach::story::{self, MomentTime, PlaybackPlan, Reached};
+use netsplit_lab::{Nanos, capabilities_of};
 
 /// The number of events to simulate between checks of the time budget.
 const EVENTS_PER_SLICE: u64 = 1_024;
@@ -109,7 +109,8 @@ impl Lookahead {
     /// Updates the moment times and the plan from the simulation. Returns `true` if the plan was rebuilt.
     fn collect_results(&mut self, mut done: bool) -> bool {
         // A finished simulation has no position, and counts as having covered all of time.
-        let Reached { time: simulated_until, events } = self.simulation.reached().unwrap_or(Reached { time: u64::MAX, events: 0 });
+        let Reached { time: simulated_until, events } =
+            self.simulation.reached().unwrap_or(Reached { time: u64::MAX, events: 0 });
         if events > MAX_EVENTS {
             self.simulation.stop();
             done = true;

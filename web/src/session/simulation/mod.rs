@@ -35,8 +35,8 @@ mod story;
 #[cfg(test)]
 mod tests;
 
-use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::catalog::defaults::step_interval;
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::present::frame::{FrameUpdate, inspect_node, locate_key, update_frame};
 use netsplit_lab::present::node_diff::{NodeDiff, last_node_diff};
 use netsplit_lab::run::breakpoints::{self, Breakpoint};

@@ -1,8 +1,8 @@
 //! Follows a story's moments: the current caption, stepping between moments, and the time to read each one.
 
-use netsplit_lab::{Nanos, gallery};
 use netsplit_lab::scenario::{Ending, Scenario, Spotlight};
 use netsplit_lab::teach::story::{opening_time, reading_seconds};
+use netsplit_lab::{Nanos, gallery};
 
 use super::Session;
 use super::lookahead::{Lookahead, MomentCue};

@@ -1,10 +1,10 @@
 //! The snapshot of the run that the panels display.
 
-use netsplit_lab::run::experiment::statistics;
-use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::check::failures::{self, Startup};
 use netsplit_lab::check::remedy::Remedy;
 use netsplit_lab::present::titles::{described_faults, with_titles};
+use netsplit_lab::run::experiment::statistics;
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::{
     AmountLane, Band, BranchFrame, Chart, Consistency, Experiment, FaultBlock, Grade, LogPage, Plot,
 };

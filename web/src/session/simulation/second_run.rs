@@ -3,13 +3,13 @@
 //!
 //! A run's *cursor* is the simulated time on display, and its *frontier* is the latest time simulated so far.
 
-use netsplit_lab::i18n::labeled::Labeled;
-use netsplit_lab::run::marks::EventMark;
-use netsplit_lab::batch::compare::{PerRun, 
-    Comparison, LatencyCurve, MetricComparison, VerdictComparison, default_titles,
+use netsplit_lab::batch::compare::{
+    Comparison, LatencyCurve, MetricComparison, PerRun, VerdictComparison, default_titles,
 };
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::i18n::text::{translate, translate_count};
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::scenario::{Compare, Problems};
 use netsplit_lab::{
     AmountLane, Band, Chart, Consistency, Experiment, Grade, LegendEntry, SeekTarget, capabilities_of,
@@ -111,9 +111,7 @@ impl Session {
         let experiment =
             self.branches.compared_experiment(self.second_run.as_ref().map(SecondRun::experiment))?;
         let mut titles = default_titles(self.branches.current(), &experiment);
-        if let Some(specific) =
-            self.difference_titles(&experiment).filter(|titles| !titles.a.is_empty())
-        {
+        if let Some(specific) = self.difference_titles(&experiment).filter(|titles| !titles.a.is_empty()) {
             titles = specific;
         }
         if !title.is_empty() {

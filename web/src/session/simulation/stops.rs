@@ -4,9 +4,9 @@
 //! the anomaly, and `reported_kinds` lists the ids seen so far. [`ViolationKind`] is coarser: it only tells
 //! consistency violations from invariant violations.
 
-use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::breakpoints::{Breakpoint, set_goal};
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::scenario::BreakpointSpec;
 use netsplit_lab::{Experiment, Grade, capabilities_of};
 
@@ -55,7 +55,9 @@ impl StopReason {
                 ViolationKind::Consistency => experiment.checks().violation_grades(),
                 ViolationKind::Invariant => experiment.checks().invariant_violation_grades(),
             };
-            for (index, EventMark { time, .. }) in marks.into_iter().enumerate().skip(start).take(MAX_FINDINGS_PER_FRAME) {
+            for (index, EventMark { time, .. }) in
+                marks.into_iter().enumerate().skip(start).take(MAX_FINDINGS_PER_FRAME)
+            {
                 let finding_id = match kind {
                     ViolationKind::Consistency => experiment.checks().finding_kind(index),
                     ViolationKind::Invariant => experiment.checks().violated_invariant(index),

@@ -1,7 +1,7 @@
 //! Tests of landmarks, automatic pauses and operator actions, run without a browser.
 
-use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::scenario::{Action, Decoded, Duration, Scenario, decode, read};
 use netsplit_lab::{Experiment, Grade, default_scenario, gallery};
 
@@ -64,7 +64,9 @@ fn landmarks_include_story_moments_faults_and_violations() {
     let landmarks = visit_landmarks(&mut lost);
     let experiment = lost.experiment();
     let violations = experiment.checks().violations();
-    assert!(!violations.is_empty() && violations.iter().all(|EventMark { time, .. }| landmarks.contains(time)));
+    assert!(
+        !violations.is_empty() && violations.iter().all(|EventMark { time, .. }| landmarks.contains(time))
+    );
     for text in [
         "discards an acknowledged write",
         "acknowledged writes were lost",

@@ -3,10 +3,10 @@
 //! A stored bookmark has five lines: its link, its position, the gallery id of its scenario (or nothing), the
 //! language of its title, and the title.
 
-use netsplit_lab::{Nanos, gallery};
 use netsplit_lab::i18n::text::language;
 use netsplit_lab::scenario::json;
 use netsplit_lab::scenario::limits::LESSON_STEPS;
+use netsplit_lab::{Nanos, gallery};
 
 use super::item::Item;
 use super::kinds::WorkKind;

@@ -2,9 +2,9 @@
 //!
 //! The page never calls it, so a release build removes it before it optimizes the module.
 
-use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::catalog::declarations::{algorithm_index, catalog};
 use netsplit_lab::catalog::guarantees::guarantees;
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::catalogue::ParamDecl;
 use netsplit_lab::scenario::schema::scenario_schema;

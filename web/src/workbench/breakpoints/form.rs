@@ -2,13 +2,13 @@
 
 use std::iter::once;
 
-use netsplit_lab::i18n::labeled::Labeled;
-use netsplit_lab::present::frame::FactFrame;
 use netsplit_lab::NodeFrame;
+use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::i18n::text::{from_english, raw_message, translate};
 use netsplit_lab::present::breakpoint_choices::{
     fact_choices, fact_label, message_choices, metric_choices, promise_choices,
 };
+use netsplit_lab::present::frame::FactFrame;
 use yew::prelude::*;
 
 use crate::session::intent::Intent;
@@ -100,13 +100,19 @@ impl Form<'_> {
         let mut events = translated_choices(&EVENT_OPTIONS);
         // The option for the arrival of a message type has the value "m" followed by the type's index.
         for Labeled { value: index, label } in message_choices(self.session.experiment()) {
-            events.push(Labeled { value: format!("m{index}"), label: translate("breaks-arrives", &[("what", label)]) });
+            events.push(Labeled {
+                value: format!("m{index}"),
+                label: translate("breaks-arrives", &[("what", label)]),
+            });
         }
         // A breakpoint on a message type cannot be limited to one node.
         let is_message = self.value(FormField::Event).starts_with('m');
         let node_select = (!is_message).then(|| {
             let mut nodes = self.node_choices();
-            nodes.insert(0, Labeled { value: String::new(), label: raw_message("breaks-any-node").to_owned() });
+            nodes.insert(
+                0,
+                Labeled { value: String::new(), label: raw_message("breaks-any-node").to_owned() },
+            );
             self.select(FormField::Node, "label-node", nodes)
         });
         fragment().child(self.select(FormField::Event, "label-event", events)).child(node_select)
@@ -117,10 +123,14 @@ impl Form<'_> {
     fn fact_fields(&self) -> El {
         let node = self.value(FormField::Node).parse().unwrap_or(0);
         let facts = fact_choices(self.session.experiment(), node);
-        let selected_fact = facts.iter().find(|FactFrame { label, .. }| label == self.value(FormField::FactLabel));
-        let placeholder =
-            selected_fact.map(|FactFrame { value, .. }| translate("breaks-now", &[("value", from_english(value))]));
-        let labels = facts.iter().map(|FactFrame { label, .. }| Labeled { value: label.clone(), label: fact_label(label) }).collect();
+        let selected_fact =
+            facts.iter().find(|FactFrame { label, .. }| label == self.value(FormField::FactLabel));
+        let placeholder = selected_fact
+            .map(|FactFrame { value, .. }| translate("breaks-now", &[("value", from_english(value))]));
+        let labels = facts
+            .iter()
+            .map(|FactFrame { label, .. }| Labeled { value: label.clone(), label: fact_label(label) })
+            .collect();
         fragment()
             .child(self.select(FormField::Node, "label-node", self.node_choices()))
             .child(self.select(FormField::FactLabel, "breaks-label", labels))
@@ -178,5 +188,8 @@ impl Form<'_> {
 
 /// Turns pairs of a value and a message id into [`Choices`].
 fn translated_choices(options: &[(&str, &str)]) -> Choices {
-    options.iter().map(|(value, message_id)| Labeled { value: (*value).to_owned(), label: translate(message_id, &[]) }).collect()
+    options
+        .iter()
+        .map(|(value, message_id)| Labeled { value: (*value).to_owned(), label: translate(message_id, &[]) })
+        .collect()
 }

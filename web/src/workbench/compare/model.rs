@@ -5,9 +5,9 @@
 
 use std::rc::Rc;
 
-use netsplit_lab::{Nanos, Frame};
 use netsplit_lab::batch::compare::describe_divergence;
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::{Frame, Nanos};
 use serde_json::Value;
 
 use crate::session::intent::FeatureMsg;

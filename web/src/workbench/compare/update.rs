@@ -1,8 +1,8 @@
 //! Handles comparison messages and draws run B's stage.
 
-use netsplit_lab::stage::Areas;
 use netsplit_lab::present::frame::{FrameUpdate, update_frame};
 use netsplit_lab::present::stage::stage_snapshot_with_selection;
+use netsplit_lab::stage::Areas;
 use netsplit_on_demand::{on_demand, part};
 
 use super::model::{CompareMsg, Comparison};
@@ -72,8 +72,8 @@ pub fn draw_second_stage(
     // The two stages can differ by a fraction of a pixel, which their margins absorb.
     let has_same_size =
         (first.bounds.width - size.0).abs() < 2.0 && (first.bounds.height - size.1).abs() < 2.0;
-    framing.shared_areas =
-        (has_same_size && !first.is_board_only).then_some(Areas { map: first.map_area, board: first.board_area });
+    framing.shared_areas = (has_same_size && !first.is_board_only)
+        .then_some(Areas { map: first.map_area, board: first.board_area });
     let overlay = Overlay {
         picked_nodes: first_overlay.picked_nodes.clone(),
         tool_targets_nodes: first_overlay.tool_targets_nodes,

@@ -2,8 +2,8 @@
 //!
 //! Run A is the open run. Run B, the session's `second_run`, differs from it in one setting.
 
-use netsplit_lab::present::frame::QueueFrame;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::present::frame::QueueFrame;
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, ParamDecl, ParamKind, PatternDecl};
 use netsplit_lab::{Frame, NodeFrame};
 use netsplit_on_demand::part;

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use netsplit_lab::catalog::redaction::shared_scenario;
 use netsplit_lab::gallery;
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::teach::lesson::{FirstTryScore, self, Attempt, Lesson, StepGrade, Submission};
+use netsplit_lab::teach::lesson::{self, Attempt, FirstTryScore, Lesson, StepGrade, Submission};
 use rayon::prelude::*;
 
 use super::sheet::{Row, Status};

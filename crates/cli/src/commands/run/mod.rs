@@ -15,7 +15,7 @@ use netsplit_lab::present::export::history::history_line;
 use netsplit_lab::present::monitoring::{self, MonitoringReport};
 use netsplit_lab::present::report::{Metrics, Verdict, full_report_with_outcomes};
 use netsplit_lab::run::recording::Latency;
-use netsplit_lab::run::script::{KeyChoice, self, StatementReport, key_choices};
+use netsplit_lab::run::script::{self, KeyChoice, StatementReport, key_choices};
 use netsplit_lab::run::timeline::expanded_scenario;
 use netsplit_lab::{Experiment, Grade, Options, capabilities_of};
 
@@ -239,7 +239,8 @@ fn write_statements(experiment: &Experiment, statements: &[StatementReport], out
     const MAX_UNLISTED_BYTES: usize = 60;
     if !statements.is_empty() {
         // A script's file has no settings of its own, so the report names those that were chosen for it.
-        let choices = key_choices(experiment).map(|KeyChoice { setting: id, option }| format!("{id}={option}"));
+        let choices =
+            key_choices(experiment).map(|KeyChoice { setting: id, option }| format!("{id}={option}"));
         let _ = writeln!(out, "  settings: {}", choices.collect::<Vec<_>>().join(", "));
         if let Some(remark) = script::remark(experiment) {
             let _ = writeln!(out, "    {remark}");

@@ -12,7 +12,7 @@ use std::ops::Range;
 use std::path::PathBuf;
 
 use clap::Args;
-use netsplit_lab::batch::sweep::{ConfidenceInterval, self, Rate, SeedResult, Sweep};
+use netsplit_lab::batch::sweep::{self, ConfidenceInterval, Rate, SeedResult, Sweep};
 use netsplit_lab::scenario::{Problems, Scenario};
 use netsplit_lab::{Experiment, Grade, Options};
 use rayon::prelude::*;

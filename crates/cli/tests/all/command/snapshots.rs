@@ -13,7 +13,8 @@ const EXPLAINED_STORIES: [&str; 6] = [
     "zookeeper-stale-read",
 ];
 /// Stories that take seconds to explain.
-const LONG_STORIES: [&str; 4] = ["kafka-three-copies", "memcache-thundering-herd", "no-quorum", "orders-saga"];
+const LONG_STORIES: [&str; 4] =
+    ["kafka-three-copies", "memcache-thundering-herd", "no-quorum", "orders-saga"];
 const PATTERNS: [&str; 5] =
     ["eventual_consistency", "leader_election", "load_balancing", "replication", "sharding"];
 

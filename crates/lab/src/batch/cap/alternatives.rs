@@ -7,7 +7,7 @@
 //!
 //! A *pattern* is a family of systems that solve the same problem, such as leader election.
 
-use netsplit_protocols::registry::{ServerCount, self, Algorithm, PATTERNS, Pattern};
+use netsplit_protocols::registry::{self, Algorithm, PATTERNS, Pattern, ServerCount};
 use netsplit_scenario::{Params, Scenario};
 use netsplit_sim::declare::{Aspect, Kind, Promise};
 
@@ -145,7 +145,7 @@ fn parameter_variants(algorithm: &'static Algorithm, base: &Scenario) -> Vec<Can
         match param.kind {
             Kind::Choice(options) => {
                 for option in options {
-                                        add_variant(&labels::param_option(algorithm, param, option), (*option).into());
+                    add_variant(&labels::param_option(algorithm, param, option), (*option).into());
                 }
             }
             Kind::Bool(_) => {

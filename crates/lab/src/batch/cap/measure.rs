@@ -8,18 +8,18 @@
 use netsplit_checker::staleness::{self, Replica};
 use netsplit_checker::{Call, Event, Outcome, Record};
 use netsplit_scenario::Scenario;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
+use netsplit_sim::time::Nanos;
 
-use crate::run::marks::Period;
 use crate::batch::cap::probe::{MAX_RESPONSE_TIME, probe};
-use crate::batch::cap::{ViolationRate, FaultFreeStats, GivenUp, Impact, Measurement, PartitionCost};
+use crate::batch::cap::{FaultFreeStats, GivenUp, Impact, Measurement, PartitionCost, ViolationRate};
 use crate::catalog::ids::FaultType;
 use crate::check::client_impact::client_impact;
 use crate::i18n::labels;
 use crate::run::experiment::bookmark::default_opening_time;
 use crate::run::experiment::{Experiment, Options};
+use crate::run::marks::Period;
 
 /// The minimum time to keep running after a partition heals, or to observe one that never does.
 const OBSERVATION_TIME: Nanos = 10_000_000_000;

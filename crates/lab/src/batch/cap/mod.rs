@@ -19,8 +19,8 @@ mod alternatives;
 mod measure;
 mod probe;
 
-use netsplit_sim::time::Nanos;
 use netsplit_scenario::Scenario;
+use netsplit_sim::time::Nanos;
 use serde::Serialize;
 use serde_tuple::Serialize_tuple;
 
@@ -86,7 +86,10 @@ pub struct PartitionCost {
 impl PartitionCost {
     /// The totals over all sides.
     pub fn request_counts(&self) -> RequestTotals {
-        RequestTotals { sent: self.sides.iter().map(|side| side.sent).sum(), succeeded: self.sides.iter().map(|side| side.succeeded).sum() }
+        RequestTotals {
+            sent: self.sides.iter().map(|side| side.sent).sum(),
+            succeeded: self.sides.iter().map(|side| side.succeeded).sum(),
+        }
     }
 }
 

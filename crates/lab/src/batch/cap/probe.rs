@@ -4,8 +4,8 @@
 use netsplit_checker::{Event, Outcome};
 use netsplit_protocols::parts::names;
 use netsplit_scenario::{Duration, Operation};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
+use netsplit_sim::time::Nanos;
 
 use crate::batch::cap::Side;
 use crate::present::frame::kinds::NodeStatus;

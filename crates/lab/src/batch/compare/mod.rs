@@ -8,9 +8,9 @@ mod divergence;
 mod documents;
 mod omissions;
 
-use netsplit_sim::time::Nanos;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::{Problems, Scenario};
+use netsplit_sim::time::Nanos;
 use serde::Serialize;
 
 use crate::batch::sweep::measure_endpoints;
@@ -19,14 +19,14 @@ use crate::check::promises::Scope;
 use crate::i18n::labels;
 use crate::i18n::numbers::format_decimal;
 use crate::i18n::text::translate;
-use crate::present::charts::{ChartLine, Chart};
 use crate::present::charts::current::CurrentValues;
+use crate::present::charts::{Chart, ChartLine};
 use crate::present::report::{Metrics, Report, build_report};
 use crate::run::branches::compared_scenario;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::statistics::latency_by_outcome;
 use crate::run::experiment::stepping::Advance;
-use crate::run::recording::{LatencyPoint, LatencyByOutcome};
+use crate::run::recording::{LatencyByOutcome, LatencyPoint};
 
 pub use divergence::describe_divergence;
 pub use documents::SettingDifference;

@@ -283,7 +283,11 @@ impl<'a> Search<'a> {
             let args = [("load", number(load.per_second())), ("why", result.explanation())];
             notes.push(translate("review-capacity-violation", &args));
             let peak = subject.peak.filter(|peak| peak.load >= load.per_second());
-            notes.extend(peak.map(|Peak { load: peak, .. }| translate("review-capacity-peak", &[("load", number(peak))])));
+            notes.extend(
+                peak.map(|Peak { load: peak, .. }| {
+                    translate("review-capacity-peak", &[("load", number(peak))])
+                }),
+            );
         }
         if let Some((load, names)) = self.met {
             let args = |name: &String| [("name", name.clone()), ("load", number(load.per_second()))];

@@ -111,8 +111,10 @@ impl Subject {
         let extra =
             peaking().map(|part| number_setting(part, "rate") * (number_setting(part, "peak_factor") - 1.0));
         let longest_peak = peaking().map(|part| number_setting(part, "peak_for").ceil() as u64).max();
-        let peak = longest_peak
-            .map(|seconds| Peak { load: load.per_second() + extra.sum::<f64>(), seconds: seconds.min(MAX_PEAK_SECONDS) });
+        let peak = longest_peak.map(|seconds| Peak {
+            load: load.per_second() + extra.sum::<f64>(),
+            seconds: seconds.min(MAX_PEAK_SECONDS),
+        });
 
         let mut objectives = experiment.document().all_objectives();
         let first_default = objectives.len();

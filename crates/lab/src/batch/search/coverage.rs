@@ -1,7 +1,7 @@
 //! [`Coverage`]: what a search tries and what it leaves out, for a frontend to report.
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::Aspect;
+use netsplit_sim::time::Nanos;
 use serde::{Deserialize, Serialize};
 
 use super::goals::{Attack, breaks, fault_kinds, is_eventual};

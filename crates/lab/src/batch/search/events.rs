@@ -8,9 +8,9 @@
 //! it packs the instance, the kind of event, the kind of message or timer, and the [`UNSYNCED`] bit.
 
 use netsplit_sim::core::WriteCounts;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::draw::hash_bytes;
 use netsplit_sim::small::{Map, Set};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::trace::Kind;
 
 use super::dice::Dice;

@@ -66,7 +66,10 @@ impl Interleaver {
         let mut fixed = format.statements(scenario);
         let mut sessions = Vec::<Vec<Statement>>::new();
         let mut turns = Vec::new();
-        let texts: Vec<_> = fixed.iter().map(|(_, it)| SessionStatement { session: it.node.clone(), text: it.text.clone() }).collect();
+        let texts: Vec<_> = fixed
+            .iter()
+            .map(|(_, it)| SessionStatement { session: it.node.clone(), text: it.text.clone() })
+            .collect();
         let earlier = fixed.partition_point(|(at, _)| from > 0 && *at <= from);
         for (_, statement) in fixed.split_off(earlier.max(format.script.preamble_length(&texts))) {
             let known = sessions.iter().position(|session| session[0].node == statement.node);

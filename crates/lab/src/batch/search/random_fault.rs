@@ -2,7 +2,7 @@
 
 use netsplit_scenario::{Duration, Fault, LEADER, LinkName, MessageName, Target};
 use netsplit_sim::fault::{self, FaultType};
-use netsplit_sim::time::{Nanos, MILLISECOND, SECOND};
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use serde_json::Value;
 
 use super::dice::Dice;

@@ -14,7 +14,7 @@
 
 use netsplit_scenario::{Scenario, Seed};
 use netsplit_sim::fault::{FaultType, TargetKind};
-use netsplit_sim::time::{Nanos, MILLISECOND, SECOND};
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 use super::dice::Dice;
 use super::events::Event;

@@ -9,7 +9,7 @@
 use netsplit_scenario::twins::{BYZANTINE, twin_name};
 use netsplit_scenario::{Duration, Fault, Scenario, Target};
 use netsplit_sim::fault::FaultType;
-use netsplit_sim::time::{Nanos, MILLISECOND};
+use netsplit_sim::time::{MILLISECOND, Nanos};
 
 use super::dice::Dice;
 use super::random_fault::{clients, sample_all, whole_millis};

@@ -33,7 +33,9 @@ use crate::run::setup::part_name;
 pub use design::EndpointMetric;
 pub(crate) use design::measure_endpoints;
 pub use rates::{Rate, is_sample_count, rate_of};
-pub use statistics::{ConfidenceInterval, Histogram, Spread, metric_names, round_histogram, seeds_by_outcome, spread_of};
+pub use statistics::{
+    ConfidenceInterval, Histogram, Spread, metric_names, round_histogram, seeds_by_outcome, spread_of,
+};
 pub use variation::{parse_value, split_values, variant, with_settings};
 
 const EVENTS_PER_PROGRESS_REPORT: u64 = 1 << 20;

@@ -1,8 +1,8 @@
 //! Compares the traced server spans with the simulated ones. Both include the wait for a worker, but not the network.
 
-use netsplit_sim::time::Nanos;
 use netsplit_scenario::Problems;
 use netsplit_scenario::design::Origin;
+use netsplit_sim::time::Nanos;
 use netsplit_traces::{Import, MeasuredEndpoint, Setting};
 use serde::{Deserialize, Serialize};
 

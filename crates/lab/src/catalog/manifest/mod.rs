@@ -432,7 +432,10 @@ impl Manifest {
             }
         });
         let warnings = [("nodes", shortage), ("manifest", oversized)];
-        warnings.into_iter().filter_map(|(field, text)| Some(CapacityWarning { field, sentence: text? })).collect()
+        warnings
+            .into_iter()
+            .filter_map(|(field, text)| Some(CapacityWarning { field, sentence: text? }))
+            .collect()
     }
 
     /// Lists the settings of `system` that are too low for some pod, each with the lowest value that fits every pod.

@@ -10,8 +10,8 @@ pub(crate) mod verdicts;
 
 use std::collections::BTreeMap;
 
-use netsplit_sim::time::Nanos;
 use netsplit_on_demand::{on_demand, part};
+use netsplit_sim::time::Nanos;
 use serde::Serialize;
 
 use crate::run::checker::code::Pace;

@@ -11,7 +11,6 @@ use netsplit_sim::declare::{Condition, Promise};
 
 use super::explain::{explain, join_names, node_names, title};
 use super::{Failure, statistics, strictness};
-use crate::run::marks::EventMark;
 use crate::check::assumptions::{fault_breaks, is_broken_at};
 use crate::check::consistency::Consistency;
 use crate::check::explain::registers::{KeyHistory, register_finding};
@@ -24,8 +23,9 @@ use crate::i18n::numbers::{format_count, format_time};
 use crate::i18n::text::translate;
 use crate::run::checker::ViolationMark;
 use crate::run::checker::code::violation::Kind;
-use crate::run::checker::code::{CountAtEvent, CodeChecker, Pace, checked, unready_server};
+use crate::run::checker::code::{CodeChecker, CountAtEvent, Pace, checked, unready_server};
 use crate::run::experiment::Experiment;
+use crate::run::marks::EventMark;
 use crate::run::timeline::faults::fault_in_words;
 
 /// The most search steps for the linearizability of all keys together.

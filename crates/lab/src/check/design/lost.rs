@@ -1,8 +1,8 @@
 //! Traces the writes that a part has lost back to the requests that made them.
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::small::{self, Set};
+use netsplit_sim::time::Nanos;
 
 use crate::check::checks::Checks;
 use crate::check::grade::Grade;

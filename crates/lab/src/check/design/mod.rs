@@ -10,7 +10,6 @@ pub mod objectives;
 use netsplit_protocols::systems::design::spec::Step;
 
 use self::lost::{Effort, lost_requests, may_have_lost_writes};
-use crate::run::marks::EventMark;
 use crate::check::invariants::evidence_for_promise;
 use crate::check::liveness::{describe_waits, find_stalls};
 use crate::check::promises::{CheckRequest, CheckResult, Evidence, Gist, run_checks};
@@ -22,6 +21,7 @@ use crate::run::design::{
     ACKNOWLEDGED_KEPT, Finding, algorithm_at, graded_members, member_names, part_after,
 };
 use crate::run::experiment::Experiment;
+use crate::run::marks::EventMark;
 
 /// Returns what the map calls the part `name`.
 pub(crate) fn part_title(design: &Experiment, name: &str) -> String {

@@ -13,16 +13,16 @@ use netsplit_checker::Record;
 use netsplit_checker::linear::{End, Op};
 use netsplit_checker::model::Model;
 use netsplit_checker::witness::{self, LinearizedOp};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
+use netsplit_sim::time::Nanos;
 use serde::Serialize;
 use serde_tuple::Serialize_tuple;
 
-use crate::run::marks::Period;
 use crate::check::explain::registers::{KeyHistory, WITNESS_STEP_BUDGET};
 use crate::check::grader::grader;
 use crate::run::checker::{OnlineChecker, ViolationMark};
 use crate::run::experiment::Experiment;
+use crate::run::marks::Period;
 
 // Limits on the time shown before and after each operation of the witness (ns).
 const MIN_MARGIN: u64 = 2_000_000;
@@ -171,7 +171,8 @@ pub(crate) fn witness_context(
     for (step, point) in linearization.iter().zip(points) {
         if step.state != value {
             value = step.state;
-            value_changes.push(ValueChange { time: point, value: key_history.format_value(value.unwrap_or(0)) });
+            value_changes
+                .push(ValueChange { time: point, value: key_history.format_value(value.unwrap_or(0)) });
         }
         if let Some(bar) = bar_of_op[step.op] {
             order.push(LinearizationPoint { bar, time: point });
@@ -185,7 +186,10 @@ pub(crate) fn witness_context(
         order,
         value_changes,
         // The linearization may include the culprit, which never counts as explained.
-        explained_counts: ExplainedCounts { explained: linearization.len().min(total_ops - 1), total: total_ops },
+        explained_counts: ExplainedCounts {
+            explained: linearization.len().min(total_ops - 1),
+            total: total_ops,
+        },
         spans: with_hidden_counts(records, ops, &spans),
     })
 }
@@ -214,8 +218,14 @@ fn object_context(experiment: &Experiment, mark: &ViolationMark) -> WitnessConte
         witness_ops.iter().map(|op| Period { from: op.from, to: op.to.unwrap_or(op.from) }).collect();
     WitnessContext {
         clients,
-        explained_counts: ExplainedCounts { explained: witness_ops.len().saturating_sub(1), total: witness_ops.len() },
-        spans: visible_spans(&periods, mark.time).into_iter().map(|span| VisibleSpan { from: span.from, to: span.to, hidden_after: 0 }).collect(),
+        explained_counts: ExplainedCounts {
+            explained: witness_ops.len().saturating_sub(1),
+            total: witness_ops.len(),
+        },
+        spans: visible_spans(&periods, mark.time)
+            .into_iter()
+            .map(|span| VisibleSpan { from: span.from, to: span.to, hidden_after: 0 })
+            .collect(),
         bars,
         ..WitnessContext::default()
     }

@@ -9,7 +9,7 @@ pub(crate) mod context;
 pub(crate) mod objects;
 pub(crate) mod registers;
 
-use netsplit_checker::{CasResult, Call, Event, Outcome};
+use netsplit_checker::{Call, CasResult, Event, Outcome};
 use netsplit_protocols::parts::names;
 
 use crate::i18n::numbers::format_time;
@@ -19,7 +19,9 @@ use crate::run::checker::finding::Finding;
 use crate::run::experiment::Experiment;
 use registers::register_finding;
 
-pub use context::{ExplainedCounts, LinearizationPoint, ValueChange, VisibleSpan, OperationBar, WitnessContext};
+pub use context::{
+    ExplainedCounts, LinearizationPoint, OperationBar, ValueChange, VisibleSpan, WitnessContext,
+};
 
 /// Describes an operation in a sentence. `invoke` is the index of its invocation in the history.
 pub(super) fn describe_operation(experiment: &Experiment, invoke: usize) -> String {
@@ -43,7 +45,9 @@ pub(super) fn describe_operation(experiment: &Experiment, invoke: usize) -> Stri
             (None, if answered_at.is_some() { "shown-delete" } else { "shown-delete-open" })
         }
         // A compare-and-set returns 0 if its comparison failed.
-        Call::Cas { old, .. } if CasResult::decode(returned_value) == CasResult::Mismatch => (*old, "shown-mismatch"),
+        Call::Cas { old, .. } if CasResult::decode(returned_value) == CasResult::Mismatch => {
+            (*old, "shown-mismatch")
+        }
         Call::Write { value, .. } | Call::Cas { new: value, .. } => {
             (Some(*value), if answered_at.is_some() { "shown-write" } else { "shown-write-open" })
         }

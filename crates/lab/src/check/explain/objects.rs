@@ -14,9 +14,9 @@ use crate::catalog::ids::StringId;
 use crate::i18n::labels::{self, MAX_LIST_ELEMENTS, value_list};
 use crate::i18n::numbers::{format_count, format_time};
 use crate::i18n::text::translate;
-use crate::run::checker::{ConflictingOrders, ViolationMark};
 use crate::run::checker::finding::{Finding, FindingKind, WitnessOperation};
 use crate::run::checker::objects::{Counterexample, ObjectCheckers, function_of};
+use crate::run::checker::{ConflictingOrders, ViolationMark};
 use crate::run::experiment::Experiment;
 
 impl ObjectCheckers {
@@ -130,9 +130,8 @@ pub(crate) fn describe_result(history: &History, invoke: usize, prefix: &str) ->
     // `-none` selects the message for an operation that had no effect, and `-part` for a partial search
     // result.
     let id_suffix = match (function, response.value) {
-        (Function::Dequeue, None) | (Function::Transfer | Function::Remove | Function::Erase, Conditional::DECLINED) => {
-            "-none"
-        }
+        (Function::Dequeue, None)
+        | (Function::Transfer | Function::Remove | Function::Erase, Conditional::DECLINED) => "-none",
         (Function::Search, _) if !search.partial_shards.is_empty() => "-part",
         _ => "",
     };

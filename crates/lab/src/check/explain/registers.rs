@@ -7,18 +7,18 @@
 //! The public types have fixed field names: in a `WitnessOperation`, `odd` marks the culprit and `words` is a
 //! short label.
 
-use netsplit_sim::time::Nanos;
 use netsplit_checker::linear::{End, Op, Ops};
 use netsplit_checker::live::{LiveChecker, Violation};
 use netsplit_checker::model::{Action, Model};
 use netsplit_checker::witness::{self, Witness};
 use netsplit_checker::{Call, Event, Outcome, Record};
 use netsplit_protocols::parts::names;
+use netsplit_sim::time::Nanos;
 
-use crate::run::checker::ConflictingOrders;
 use crate::catalog::ids::StringId;
 use crate::i18n::numbers::{format_count, format_duration, format_time};
 use crate::i18n::text::translate;
+use crate::run::checker::ConflictingOrders;
 use crate::run::checker::finding::{Finding, FindingKind, WitnessOperation};
 use crate::run::experiment::Experiment;
 
@@ -283,7 +283,10 @@ pub(crate) fn register_finding(
         kind,
         title: translate(&title_id, &args),
         sentence: translate(&format!("{detail_id}-sentence"), &args),
-        order: ConflictingOrders { real_time: translate_if_conflict("finding-real-time"), by_value: translate_if_conflict("finding-by-value") },
+        order: ConflictingOrders {
+            real_time: translate_if_conflict("finding-real-time"),
+            by_value: translate_if_conflict("finding-by-value"),
+        },
         reason: translate(&format!("{detail_id}-because"), &args),
         proof: translate(proof_id, &args),
         conflicting: conflict_index,

@@ -1,8 +1,8 @@
 //! Builds the lanes below the timeline. A lane shows either *bands*, which are periods with a label such as
 //! the current leader, or *amounts*, which are one number per time bucket.
 
-use netsplit_sim::view::LaneBand;
 use netsplit_sim::declare::Layout;
+use netsplit_sim::view::LaneBand;
 
 use crate::i18n::labeled::Labeled;
 use crate::i18n::{labels, text};
@@ -73,7 +73,11 @@ impl Instance {
     /// The ids of the timeline lanes that the system draws bands on.
     pub fn lanes(&self) -> Vec<Labeled<String>> {
         let algorithm = self.algorithm();
-        algorithm.lanes.iter().map(|lane| Labeled { value: (*lane).to_owned(), label: labels::lane(algorithm, lane) }).collect()
+        algorithm
+            .lanes
+            .iter()
+            .map(|lane| Labeled { value: (*lane).to_owned(), label: labels::lane(algorithm, lane) })
+            .collect()
     }
 }
 

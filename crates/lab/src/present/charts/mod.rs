@@ -11,7 +11,7 @@ mod series;
 
 use netsplit_sim::time::Nanos;
 use serde::{Deserialize, Serialize};
-use serde_tuple::{Serialize_tuple, Deserialize_tuple};
+use serde_tuple::{Deserialize_tuple, Serialize_tuple};
 
 use crate::present::charts::current::CurrentValues;
 use crate::present::presenter::presenter;

@@ -7,7 +7,7 @@ use netsplit_protocols::registry;
 use netsplit_sim::declare::Layout;
 
 use crate::i18n::{labels, text};
-use crate::present::charts::{ChartLine, Chart, LATENCY_BY_OUTCOME, Plot};
+use crate::present::charts::{Chart, ChartLine, LATENCY_BY_OUTCOME, Plot};
 use crate::run::experiment::Experiment;
 use crate::run::recording::metrics::Bucket;
 use crate::run::recording::recorder::SAMPLES_PER_BUCKET;
@@ -47,7 +47,10 @@ pub(crate) fn charts(experiment: &Experiment) -> Vec<Chart> {
     let p99: Vec<Option<f64>> =
         (0..bucket_count).map(|index| experiment.recorder.p99(index..index + 1)).collect();
     let intended_line = intended_line(&p99, &series(&|bucket| bucket?.latencies.intended()?.quantile(0.99)));
-    let mut latency = vec![ChartLine { label: "p50".to_owned(), values: p50 }, ChartLine { label: "p99".to_owned(), values: p99 }];
+    let mut latency = vec![
+        ChartLine { label: "p50".to_owned(), values: p50 },
+        ChartLine { label: "p99".to_owned(), values: p99 },
+    ];
     latency.extend(intended_line.map(|values| ChartLine { label: label("intended"), values }));
     let mut charts = vec![
         Chart {
@@ -88,7 +91,10 @@ pub(crate) fn charts(experiment: &Experiment) -> Vec<Chart> {
             label: label("latency-by-outcome"),
             unit: "ms".to_owned(),
             bucket,
-            lines: vec![ChartLine { label: label("ok"), values: ok_p99 }, ChartLine { label: label("failed"), values: failed_p99 }],
+            lines: vec![
+                ChartLine { label: label("ok"), values: ok_p99 },
+                ChartLine { label: label("failed"), values: failed_p99 },
+            ],
             log: true,
         });
     }
@@ -209,8 +215,9 @@ fn queue_chart(experiment: &Experiment, bucket: u64, bucket_count: usize) -> Opt
     }
     let load = |sample: &Sample, id: usize| sample.load.get(id).map(|load| f64::from(*load));
     let lines = if workers.len() <= MAX_QUEUE_LINES {
-        let line = |id: &usize| {
-            ChartLine { label: experiment.node_name(*id as u32), values: mean_per_bucket(experiment, bucket_count, |sample| load(sample, *id)), }
+        let line = |id: &usize| ChartLine {
+            label: experiment.node_name(*id as u32),
+            values: mean_per_bucket(experiment, bucket_count, |sample| load(sample, *id)),
         };
         workers.iter().map(line).collect()
     } else {
@@ -221,7 +228,10 @@ fn queue_chart(experiment: &Experiment, bucket: u64, bucket_count: usize) -> Opt
         });
         let max =
             mean_per_bucket(experiment, bucket_count, |sample| loads(sample).into_iter().reduce(f64::max));
-        vec![ChartLine { label: text::translate("chart-mean", &[]), values: mean }, ChartLine { label: text::translate("chart-most", &[]), values: max }]
+        vec![
+            ChartLine { label: text::translate("chart-mean", &[]), values: mean },
+            ChartLine { label: text::translate("chart-most", &[]), values: max },
+        ]
     };
     let label = text::translate("chart-queues", &[]);
     Some(Chart { id: "queues".to_owned(), label, unit: String::new(), bucket, lines, log: false })

@@ -1,7 +1,7 @@
 //! Charts with one line for each endpoint of a design. Each value covers the second before the end of its bucket.
 
 use crate::i18n::text::translate;
-use crate::present::charts::{ChartLine, Chart};
+use crate::present::charts::{Chart, ChartLine};
 use crate::run::design::endpoints::{EndpointSample, compared_endpoints, sample_endpoints};
 use crate::run::experiment::Experiment;
 use crate::run::recording::recorder::SAMPLES_PER_BUCKET;
@@ -24,7 +24,10 @@ pub(crate) fn by_endpoint(experiment: &Experiment) -> Vec<(Chart, Vec<Option<f64
     let chart = |(id, unit, figure): (&str, &str, Figure)| {
         let line = |(index, name): (usize, &&str)| {
             let buckets = recorder.samples.as_chunks::<{ SAMPLES_PER_BUCKET as usize }>().0.iter();
-            ChartLine { label: (*name).to_owned(), values: buckets.map(|bucket| figure(bucket.last()?.endpoints.get(index)?)).collect() }
+            ChartLine {
+                label: (*name).to_owned(),
+                values: buckets.map(|bucket| figure(bucket.last()?.endpoints.get(index)?)).collect(),
+            }
         };
         let chart = Chart {
             id: id.to_owned(),

@@ -33,7 +33,7 @@ pub struct IncidentReport {
 
 impl IncidentReport {
     pub(super) fn new(run: Run<'_>, incident: &Incident, run_summary: &[Text]) -> Self {
-let sentences = [incident.sentence.clone(), incident.effect()];
+        let sentences = [incident.sentence.clone(), incident.effect()];
         Self {
             from_ns: incident.from,
             to_ns: incident.to,
@@ -41,7 +41,7 @@ let sentences = [incident.sentence.clone(), incident.effect()];
             cause: incident.cause(),
             failed_requests: incident.failed_requests,
             summary: in_past_tense(&sentences),
-is_in_run_summary: run_summary.array_windows().any(|pair| *pair == sentences),
+            is_in_run_summary: run_summary.array_windows().any(|pair| *pair == sentences),
         }
     }
 }

@@ -1,15 +1,15 @@
 //! Tells what happened before one of a part's own guarantees was violated.
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
+use netsplit_sim::time::Nanos;
 
-use crate::run::marks::EventMark;
 use crate::check::grader::grader;
 use crate::check::promises::CheckResult;
 use crate::present::event_log::LogKind;
 use crate::run::design::part_with_design_names;
 use crate::run::experiment::Experiment;
+use crate::run::marks::EventMark;
 use crate::run::timeline::faults::fault_in_words;
 
 /// The number of faults, of operations and of notable events that are listed.
@@ -38,7 +38,11 @@ pub fn part_evidence(experiment: &Experiment, name: &str, result: &CheckResult) 
 
     let faults = experiment.faults().into_iter();
     let faults = faults.filter(|fault| !fault.no_effect && fault.from <= end && start <= fault.to);
-    steps.extend(faults.take(MAX_OF_EACH).map(|fault| EvidenceStep { time: fault.from, sentence: fault_in_words(experiment, &fault) }));
+    steps.extend(
+        faults
+            .take(MAX_OF_EACH)
+            .map(|fault| EvidenceStep { time: fault.from, sentence: fault_in_words(experiment, &fault) }),
+    );
     let log = part.event_log().entries(0, usize::MAX).into_iter();
     let notable = log.filter(|entry| entry.kind() == LogKind::Notable && (start..=end).contains(&entry.time));
     steps.extend(notable.take(MAX_OF_EACH).map(|entry| {

@@ -197,7 +197,11 @@ pub fn design_report(experiment: &Experiment) -> Option<DesignReport> {
         parts: (0..parts.len()).map(|part| part_report(experiment, run, part)).collect(),
         bottleneck: diagnosis.part.map(|part| parts[part].name.clone()),
         summary: diagnosis::in_past_tense(&diagnosis.summary),
-        incidents: diagnosis.incidents.iter().map(|incident| IncidentReport::new(run, incident, &diagnosis.summary)).collect(),
+        incidents: diagnosis
+            .incidents
+            .iter()
+            .map(|incident| IncidentReport::new(run, incident, &diagnosis.summary))
+            .collect(),
         assumptions: diagnosis::assumptions(experiment, run),
         current_bottleneck: bottleneck.part.map(|part| parts[part].name.clone()),
         current_summary: render_text(&bottleneck.sentence, |node| experiment.node_name(node)),

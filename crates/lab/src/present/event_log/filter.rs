@@ -115,7 +115,9 @@ impl FilteredLog {
     pub fn rows(&self, experiment: &Experiment, skip: usize, count: usize) -> Vec<LogRow> {
         let visible = self.matching_lines.iter().rev().skip(skip).take(count);
         visible
-            .filter_map(|number| Some(LogRow { line: *number, entry: to_entry(experiment, record_at(experiment, *number)?) }))
+            .filter_map(|number| {
+                Some(LogRow { line: *number, entry: to_entry(experiment, record_at(experiment, *number)?) })
+            })
             .collect()
     }
 

@@ -11,14 +11,14 @@ mod subject;
 use netsplit_sim::time::Nanos;
 use serde::{Deserialize, Serialize};
 
-use crate::run::marks::EventMark;
 use crate::catalog::ids::StringId;
 use crate::catalog::ids::string_id_enum;
 use crate::run::experiment::Experiment;
+use crate::run::marks::EventMark;
 use crate::run::recording::records::{LogEvent, LogRecord};
 use sentences::to_entry;
 
-pub use filter::{LogRow, FilteredLog, LogFilter};
+pub use filter::{FilteredLog, LogFilter, LogRow};
 pub use subject::SentenceParts;
 
 /// A failed operation is a landmark only if the previous failure was longer ago than this.

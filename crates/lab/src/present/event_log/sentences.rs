@@ -5,7 +5,7 @@ use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::Action;
-use netsplit_sim::history::{Conditional, Cause, Function, Observation, ObservationKind, Operation, Outcome};
+use netsplit_sim::history::{Cause, Conditional, Function, Observation, ObservationKind, Operation, Outcome};
 use serde_json::Value;
 
 use crate::catalog::ids::StringId;
@@ -75,7 +75,9 @@ fn render_record(experiment: &Experiment, log_record: &LogRecord) -> LogEntry {
 pub(crate) fn observation_sentence(experiment: &Experiment, observation: &Observation) -> Option<String> {
     let kind = match &observation.kind {
         ObservationKind::Note { text, is_notable: notable } => LogEvent::Note(text.clone(), *notable),
-        ObservationKind::Fault { entry: index, is_start: begins } => LogEvent::Fault { entry: *index, started: *begins },
+        ObservationKind::Fault { entry: index, is_start: begins } => {
+            LogEvent::Fault { entry: *index, started: *begins }
+        }
         ObservationKind::NoEffect(index) => LogEvent::NoOp(*index),
         _ => return None,
     };

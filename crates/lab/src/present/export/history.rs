@@ -4,7 +4,7 @@
 //! "fail", or "info" if the outcome is unknown, and `f` names the operation. An *object* is the kind of data
 //! that an operation acts on, such as a register, a queue or a lock.
 
-use netsplit_checker::{CasResult, Call, Event, ObjectCall, Outcome, Record};
+use netsplit_checker::{Call, CasResult, Event, ObjectCall, Outcome, Record};
 use netsplit_protocols::operations;
 use netsplit_protocols::operations::{Model, ReplicatedType};
 use netsplit_protocols::parts::names;
@@ -160,9 +160,9 @@ pub fn history_line(experiment: &Experiment, record: &Record) -> String {
     let Some(call) = experiment.instance().history().call(record) else { return String::new() };
     let mut record_type = RecordType::of(record);
     let outcome = match &record.entry {
- Event::Complete { outcome: Outcome::Ok(value), .. } => Some(*value),
- _ => None,
-};
+        Event::Complete { outcome: Outcome::Ok(value), .. } => Some(*value),
+        _ => None,
+    };
     if call.key().is_none()
         && let Some(line) = presenter(experiment).keyless_history_line(experiment, record)
     {

@@ -5,8 +5,8 @@ use netsplit_scenario::json;
 use serde_json::Value;
 
 use super::csv::csv_field;
-use crate::present::charts::ChartLine;
 use crate::i18n::labels;
+use crate::present::charts::ChartLine;
 use crate::present::report::Queue;
 use crate::run::design::member_names;
 use crate::run::experiment::Experiment;

@@ -5,9 +5,9 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_sim::time::Nanos;
 use netsplit_scenario::design::{Category, Part, is_write_endpoint};
 use netsplit_scenario::json;
+use netsplit_sim::time::Nanos;
 
 use crate::run::design::{Action, Ending, Run, Span, SpanKind, Trace};
 use crate::run::experiment::Experiment;

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use netsplit_stage::poster::Poster;
 use netsplit_stage::svg::{escape, group};
-use netsplit_stage::{Size, Actor, Color, InFlight, Options, Point, Shape, Snapshot, describe_board};
+use netsplit_stage::{Actor, Color, InFlight, Options, Point, Shape, Size, Snapshot, describe_board};
 
 const TOKENS: &str = include_str!("../../../../../static/css/tokens.css");
 
@@ -31,7 +31,12 @@ pub(crate) fn svg(
     let poster = Poster::new(snapshot, options, messages, caption);
     let nodes = snapshot.actors.iter().map(Actor::description);
     let description: Vec<String> = nodes.chain(describe_board(snapshot)).collect();
-    document(Size { width: options.width, height: poster.height }, title, &description.join(". "), &poster.layers)
+    document(
+        Size { width: options.width, height: poster.height },
+        title,
+        &description.join(". "),
+        &poster.layers,
+    )
 }
 
 /// Writes an SVG file with groups of shapes, each at its offset.

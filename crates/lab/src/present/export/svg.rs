@@ -4,7 +4,7 @@
 //! pixels.
 
 use netsplit_stage::drawing::Drawing;
-use netsplit_stage::{Size, Options, point, rect};
+use netsplit_stage::{Options, Size, point, rect};
 
 use super::poster;
 use crate::i18n::numbers::format_time;

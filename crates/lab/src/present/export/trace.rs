@@ -3,13 +3,13 @@
 //! There are two formats: lines of JSON, and a log for ShiViz, a tool that visualizes vector clocks.
 
 use netsplit_protocols::parts::names::Naming;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::history::ObservationKind;
-use netsplit_sim::trace::{NO_EVENT, Kind};
+use netsplit_sim::time::Nanos;
+use netsplit_sim::trace::{Kind, NO_EVENT};
 
 use crate::catalog::ids::StringId;
 use crate::present::event_log::sentences::observation_sentence;
-use crate::present::spacetime::clocks::{VectorEntry, LogicalClocks};
+use crate::present::spacetime::clocks::{LogicalClocks, VectorEntry};
 use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
 use crate::run::numbering::{locate_event, message_label};
@@ -164,7 +164,9 @@ fn write_json(
     write(&line);
     if record.is_nested() && record.kind != Kind::Lost {
         let observations = window.observations_of(record.event);
-        for note in observations.filter(|note| matches!(note.kind, ObservationKind::Note { is_notable: true, .. })) {
+        for note in
+            observations.filter(|note| matches!(note.kind, ObservationKind::Note { is_notable: true, .. }))
+        {
             let text = json_string(&observation_sentence(experiment, note).unwrap_or_default());
             write(&format!("{},\"text\":{text}}}\n", start(main_event, note.time, "note", note.node.0)));
         }

@@ -13,7 +13,8 @@ use crate::i18n::{labels, text};
 use crate::present::frame::node::{add_peer_badges, fault_badges, node_frame};
 use crate::present::frame::node_cache::try_reuse;
 use crate::present::frame::sharding::{ring_fraction, sharding_frame};
-use crate::present::frame::{ArcFrame, Frame, GroupFrame, LegendEntry, LinkFrame, MessageFrame, PartitionFrame,
+use crate::present::frame::{
+    ArcFrame, Frame, GroupFrame, LegendEntry, LinkFrame, MessageFrame, PartitionFrame,
 };
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;

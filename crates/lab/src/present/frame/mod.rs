@@ -8,15 +8,18 @@
 //! Frames are serialized as JSON, whose keys users rely on.
 
 mod build;
-pub(crate) mod kinds;
 mod items;
+pub(crate) mod kinds;
 mod node;
 mod node_cache;
 mod sharding;
 
 use serde::{Deserialize, Serialize};
 
-pub use self::items::{BadgeFrame, CellFrame, FactFrame, LostWriteFrame, MovedKeysFrame, QueueFrame, RangeFrame, StripFrame, TableFrame, TableRowFrame, TimerFrame, TreeFrame, TreeRowFrame, WritesFrame};
+pub use self::items::{
+    BadgeFrame, CellFrame, FactFrame, LostWriteFrame, MovedKeysFrame, QueueFrame, RangeFrame, StripFrame,
+    TableFrame, TableRowFrame, TimerFrame, TreeFrame, TreeRowFrame, WritesFrame,
+};
 
 pub use build::{FrameUpdate, update_frame};
 pub use kinds::NodeStatus;

@@ -7,7 +7,7 @@ use netsplit_protocols::parts::names;
 use netsplit_sim::NodeId;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::small::Map;
-use netsplit_sim::view::{WorkQueue, NodeBadge, ClusterView, Detail, Item, Mark, RingArc, UnsafeWrites};
+use netsplit_sim::view::{ClusterView, Detail, Item, Mark, NodeBadge, RingArc, UnsafeWrites, WorkQueue};
 
 use crate::catalog::ids::StringId;
 use crate::i18n::labels;
@@ -15,7 +15,11 @@ use crate::i18n::numbers::{format_duration, format_time};
 use crate::i18n::text::{self, render_localized};
 use crate::present::frame::build::active_faults;
 use crate::present::frame::kinds::NodeStatus;
-use crate::present::frame::{WritesFrame, RangeFrame, TreeRowFrame, TableRowFrame, QueueFrame, TableFrame, FactFrame, BadgeFrame, TimerFrame, TreeFrame, LostWriteFrame, StripFrame, CellFrame, Incarnation, NodeFrame, UnsafeWritesFrame};
+use crate::present::frame::{
+    BadgeFrame, CellFrame, FactFrame, Incarnation, LostWriteFrame, NodeFrame, QueueFrame, RangeFrame,
+    StripFrame, TableFrame, TableRowFrame, TimerFrame, TreeFrame, TreeRowFrame, UnsafeWritesFrame,
+    WritesFrame,
+};
 use crate::run::experiment::Experiment;
 use crate::run::numbering::{core_of, whole_core};
 
@@ -35,7 +39,7 @@ pub fn inspect_node(experiment: &Experiment, id: u32) -> NodeFrame {
     let node = NodeId(id);
     let internals = frame.internals.get_or_insert_default();
     let writes = core.write_counts(node);
-internals.writes = WritesFrame { total: writes.total, unsynced: writes.at_risk };
+    internals.writes = WritesFrame { total: writes.total, unsynced: writes.at_risk };
     internals.next_sync = core.next_sync(node);
     internals.clock = core.clock(node);
     internals.incarnations = incarnations(experiment, id);
@@ -79,7 +83,9 @@ pub(super) fn fault_badges(experiment: &Experiment) -> Map<u32, Vec<BadgeFrame>>
                 // A hot key affects the workload, so its badge goes on the node that owns the key.
                 if let Some(node) = experiment.simulation.key_owner(*key) {
                     let amount = format!("{} {} %", names::format_key(*key), (share * 100.0) as u32);
-                    badges.get_or_insert_with(node, Vec::new).push(BadgeFrame { kind: kind.to_owned(), amount });
+                    badges
+                        .get_or_insert_with(node, Vec::new)
+                        .push(BadgeFrame { kind: kind.to_owned(), amount });
                 }
                 continue;
             }
@@ -92,7 +98,9 @@ pub(super) fn fault_badges(experiment: &Experiment) -> Map<u32, Vec<BadgeFrame>>
             _ => true,
         };
         for node in core.selected(&fault.from).into_iter().filter(is_affected) {
-            badges.get_or_insert_with(node.0, Vec::new).push(BadgeFrame { kind: kind.to_owned(), amount: amount.clone() });
+            badges
+                .get_or_insert_with(node.0, Vec::new)
+                .push(BadgeFrame { kind: kind.to_owned(), amount: amount.clone() });
         }
     }
     badges
@@ -101,7 +109,9 @@ pub(super) fn fault_badges(experiment: &Experiment) -> Map<u32, Vec<BadgeFrame>>
 /// Adds the badges that show how other nodes regard a node, such as a backend that a balancer has excluded.
 pub(super) fn add_peer_badges(badges: &mut Map<u32, Vec<BadgeFrame>>, overview: &ClusterView) {
     for NodeBadge { node, id: badge } in &overview.badges {
-        badges.get_or_insert_with(*node, Vec::new).push(BadgeFrame { kind: (*badge).to_owned(), amount: String::new() });
+        badges
+            .get_or_insert_with(*node, Vec::new)
+            .push(BadgeFrame { kind: (*badge).to_owned(), amount: String::new() });
     }
 }
 
@@ -155,7 +165,8 @@ pub(super) fn node_frame(
         ..NodeFrame::default()
     };
     if meta.workers > 0 {
-        frame.queue = Some(QueueFrame { in_service: state.busy, waiting: state.queued, limit: meta.queue_limit });
+        frame.queue =
+            Some(QueueFrame { in_service: state.busy, waiting: state.queued, limit: meta.queue_limit });
     }
     for item in view.items {
         add_item(experiment, &mut frame, item, detail);
@@ -167,7 +178,9 @@ pub(super) fn node_frame(
 /// Translates one item of a node's view and adds it to the node's frame.
 fn add_item(experiment: &Experiment, frame: &mut NodeFrame, item: Item, detail: Detail) {
     match item {
-        Item::Fact { label, value } => frame.facts.push(FactFrame { label: text::translate_label(label), value: render_localized(value) }),
+        Item::Fact { label, value } => frame
+            .facts
+            .push(FactFrame { label: text::translate_label(label), value: render_localized(value) }),
         Item::Timer { label, remaining, total } => {
             frame.gauge = Some(remaining as f32 / total.max(1) as f32);
             if detail == Detail::Full {
@@ -176,12 +189,13 @@ fn add_item(experiment: &Experiment, frame: &mut NodeFrame, item: Item, detail: 
             }
         }
         Item::Queue(WorkQueue { in_service, waiting, limit }) => {
-let limit = limit.map_or(QueueFrame::UNBOUNDED, u32::from);
-frame.queue = Some(QueueFrame { in_service, waiting, limit });
-}
+            let limit = limit.map_or(QueueFrame::UNBOUNDED, u32::from);
+            frame.queue = Some(QueueFrame { in_service, waiting, limit });
+        }
         // Only the space-time diagram shows these intervals.
         Item::TimelineInterval(_) => {}
-        Item::Interval { label, start: from, end: to } | Item::Clock { label, earliest: from, latest: to } => {
+        Item::Interval { label, start: from, end: to }
+        | Item::Clock { label, earliest: from, latest: to } => {
             let span = format!("{} – {}", format_time(from), format_time(to));
             frame.facts.push(FactFrame { label: text::translate_label(label), value: span });
         }
@@ -190,27 +204,38 @@ frame.queue = Some(QueueFrame { in_service, waiting, limit });
             if detail == Detail::Full && !title.ends_with("log") {
                 frame.cells_title = text::translate_label(title);
             }
-            frame.cells = cells.into_iter().map(|cell| CellFrame { label: cell.label, hue: cell.hue, is_committed: cell.solid }).collect();
+            frame.cells = cells
+                .into_iter()
+                .map(|cell| CellFrame { label: cell.label, hue: cell.hue, is_committed: cell.solid })
+                .collect();
         }
         Item::UnsafeWrites(UnsafeWrites { unreplicated, later_entries, lost, recently_lost }) => {
             // `alone` counts the writes that only this node has, and `gone` lists recently lost ones.
             let unreplicated = if unreplicated > NORMAL_REPLICATION_LAG { unreplicated } else { 0 };
-            let recently_lost: Vec<_> =
-                recently_lost.into_iter().map(|cell| LostWriteFrame { label: cell.label, hue: cell.hue }).collect();
+            let recently_lost: Vec<_> = recently_lost
+                .into_iter()
+                .map(|cell| LostWriteFrame { label: cell.label, hue: cell.hue })
+                .collect();
             let is_noteworthy = unreplicated > 0 || !recently_lost.is_empty();
             frame.unsafe_writes = is_noteworthy
                 .then(|| Box::new(UnsafeWritesFrame { unreplicated, later_entries, lost, recently_lost }));
         }
         Item::Strip { label: title, ranges } => {
-            let ranges = ranges
-                .into_iter()
-                .map(|range| RangeFrame { label: render_localized(range.label), width: range.width, hue: range.hue, is_stable: range.solid });
+            let ranges = ranges.into_iter().map(|range| RangeFrame {
+                label: render_localized(range.label),
+                width: range.width,
+                hue: range.hue,
+                is_stable: range.solid,
+            });
             frame.strips.push(StripFrame { title: text::translate_label(title), ranges: ranges.collect() });
         }
         Item::Tree { label: title, rows } => {
-            let rows = rows
-                .into_iter()
-                .map(|row| TreeRowFrame { depth: row.depth, label: render_localized(row.label), value: render_localized(row.value), hue: row.hue });
+            let rows = rows.into_iter().map(|row| TreeRowFrame {
+                depth: row.depth,
+                label: render_localized(row.label),
+                value: render_localized(row.value),
+                hue: row.hue,
+            });
             frame.trees.push(TreeFrame { title: text::translate_label(title), rows: rows.collect() });
         }
         Item::Ring(arcs) => {
@@ -222,7 +247,10 @@ frame.queue = Some(QueueFrame { in_service, waiting, limit });
                 let is_stable = arc.moving_from.is_none();
                 RangeFrame { label: experiment.node_name(arc.owner), width, hue, is_stable }
             };
-            frame.strips.push(StripFrame { title: text::translate("ring-title", &[]), ranges: arcs.iter().map(segment).collect() });
+            frame.strips.push(StripFrame {
+                title: text::translate("ring-title", &[]),
+                ranges: arcs.iter().map(segment).collect(),
+            });
             let rows = arcs.iter().map(|arc| {
                 let range = format!("{:08x}–{:08x}", arc.from, arc.to);
                 TableRowFrame { label: range, value: experiment.node_name(arc.owner), hue: arc.owner }
@@ -230,17 +258,26 @@ frame.queue = Some(QueueFrame { in_service, waiting, limit });
             frame.tables.push(TableFrame { title: text::translate("ring-title", &[]), rows: rows.collect() });
         }
         Item::Table { label: title, rows } => {
-            let rows = rows.into_iter().map(|row| TableRowFrame { label: row.name, value: render_localized(row.value), hue: row.hue });
+            let rows = rows.into_iter().map(|row| TableRowFrame {
+                label: row.name,
+                value: render_localized(row.value),
+                hue: row.hue,
+            });
             frame.tables.push(TableFrame { title: text::translate_label(title), rows: rows.collect() });
         }
         Item::Matrix { label: title, peers: rows } => {
-            let rows = rows
-                .into_iter()
-                .map(|peer| TableRowFrame { label: experiment.node_name(peer.node), value: render_localized(peer.state), hue: peer.hue });
+            let rows = rows.into_iter().map(|peer| TableRowFrame {
+                label: experiment.node_name(peer.node),
+                value: render_localized(peer.state),
+                hue: peer.hue,
+            });
             frame.tables.push(TableFrame { title: text::translate_label(title), rows: rows.collect() });
         }
         Item::Line(line) => {
-            frame.facts.push(FactFrame { label: String::new(), value: text::render_text(&line, |node| experiment.node_name(node)) });
+            frame.facts.push(FactFrame {
+                label: String::new(),
+                value: text::render_text(&line, |node| experiment.node_name(node)),
+            });
         }
     }
 }
@@ -267,7 +304,8 @@ fn accessible_name(frame: &NodeFrame) -> String {
         }
     }
     // Skip the badges that would repeat the status.
-    let badges = frame.badges.iter().filter(|BadgeFrame { kind, .. }| *kind != frame.status && kind != "crash");
+    let badges =
+        frame.badges.iter().filter(|BadgeFrame { kind, .. }| *kind != frame.status && kind != "crash");
     for BadgeFrame { kind, amount } in badges {
         parts.push(format!("{} {amount}", labels::fault(kind)).trim_end().to_owned());
     }

@@ -8,8 +8,8 @@ use netsplit_sim::view::{Detail, Mark};
 
 use crate::catalog::ids::StringId;
 use crate::i18n::text;
-use crate::present::frame::{BadgeFrame, QueueFrame, NodeFrame};
 use crate::present::frame::kinds::NodeStatus;
+use crate::present::frame::{BadgeFrame, NodeFrame, QueueFrame};
 use crate::run::experiment::Experiment;
 use crate::run::numbering::core_of;
 
@@ -51,7 +51,8 @@ pub(super) fn try_reuse(
         && previous.body == view.body.id();
     let is_reusable = is_plain && was_plain && looks_the_same;
     if is_reusable && meta.workers > 0 {
-        previous.queue = Some(QueueFrame { in_service: state.busy, waiting: state.queued, limit: meta.queue_limit });
+        previous.queue =
+            Some(QueueFrame { in_service: state.busy, waiting: state.queued, limit: meta.queue_limit });
     }
     is_reusable
 }

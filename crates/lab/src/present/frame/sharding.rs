@@ -1,10 +1,12 @@
 //! Builds the frames that show how keys are sharded across servers, and where a single key is stored.
 
 use netsplit_protocols::parts::names;
-use netsplit_sim::view::{HashStep, RequestCount, KeyLocation, Partitioning, ServerShare};
+use netsplit_sim::view::{HashStep, KeyLocation, Partitioning, RequestCount, ServerShare};
 
 use crate::i18n::text;
-use crate::present::frame::{FactFrame, MovedKeysFrame, RangeFrame, KeyFrame, NodeFrame, ShardingFrame, ShareFrame};
+use crate::present::frame::{
+    FactFrame, KeyFrame, MovedKeysFrame, NodeFrame, RangeFrame, ShardingFrame, ShareFrame,
+};
 use crate::run::experiment::Experiment;
 
 /// The period over which a server's load is measured.
@@ -28,14 +30,20 @@ pub(super) fn sharding_frame(
         keys: share.keys,
         load: *served as f64 / total,
     };
-    let map = sharding
-        .ranges
-        .iter()
-        .map(|range| RangeFrame { label: text::render_localized(range.label.clone()), width: range.width, hue: range.hue, is_stable: range.solid });
+    let map = sharding.ranges.iter().map(|range| RangeFrame {
+        label: text::render_localized(range.label.clone()),
+        width: range.width,
+        hue: range.hue,
+        is_stable: range.solid,
+    });
     Some(Box::new(ShardingFrame {
         shares: sharding.shares.iter().zip(&recent).map(share).collect(),
         ranges: map.collect(),
-        moved: sharding.moved.map(|moved| MovedKeysFrame { share: moved.share, theory: moved.theory, modulo: moved.modulo }),
+        moved: sharding.moved.map(|moved| MovedKeysFrame {
+            share: moved.share,
+            theory: moved.theory,
+            modulo: moved.modulo,
+        }),
         misrouted: sharding.misrouted,
     }))
 }
@@ -65,7 +73,8 @@ pub fn locate_key(experiment: &Experiment, key: &str) -> Option<KeyFrame> {
     let location = experiment.simulation.locate_key(key)?;
     let KeyLocation { hash, ring_position, owner, replicas, next_owner, route } = location;
     // The steps start from the name that the servers hash.
-    let raw_name = names::key_named(key).map(|key| HashStep { label: "key-stored-as", value: names::raw_key(key) });
+    let raw_name =
+        names::key_named(key).map(|key| HashStep { label: "key-stored-as", value: names::raw_key(key) });
     Some(KeyFrame {
         hash: raw_name
             .into_iter()

@@ -6,12 +6,12 @@ use netsplit_scenario::Scenario;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 
-use crate::run::marks::Period;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, PropertyKind, violations};
 use crate::present::narration::reasons::current_reasons;
 use crate::present::narration::service::progress;
 use crate::run::experiment::{Experiment, Options};
 use crate::run::instance::Instance;
+use crate::run::marks::Period;
 use crate::run::monitors::unreachable_keys::EVERY_KEY_REACHED;
 use crate::run::recording::latency::{BUCKET_DIGITS, LatencyHistogram};
 use crate::run::recording::metrics::EndedRequest;

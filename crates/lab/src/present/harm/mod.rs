@@ -20,9 +20,9 @@ use netsplit_sim::small;
 use netsplit_sim::time::{Nanos, SECOND};
 use serde::{Deserialize, Serialize};
 
-use crate::run::marks::{Period, EventMark};
 use crate::check::promises::CheckResult;
 use crate::run::experiment::Experiment;
+use crate::run::marks::{EventMark, Period};
 use crate::run::monitors::lost_writes::{ACKED_WRITES_SURVIVE, DURABLE};
 pub(crate) use experience::{Experience, Request, is_about_data};
 pub(crate) use figures::{Figures, series_id};

@@ -6,8 +6,8 @@
 use netsplit_sim::small::Map;
 use netsplit_sim::time::SECOND;
 
-use crate::run::marks::Period;
 use super::{Experience, Harm, HarmKind, Operations, Request};
+use crate::run::marks::Period;
 
 /// An outage is this many times as long as any gap in the run without the faults.
 const USUAL_GAP_FACTOR: u64 = 2;

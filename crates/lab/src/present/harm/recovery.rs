@@ -4,9 +4,9 @@ use netsplit_protocols::parts::narration::Cost;
 use netsplit_sim::small::Set;
 use netsplit_sim::time::SECOND;
 
-use crate::run::marks::Period;
 use super::outage::Scope;
 use super::{Experience, Figures, Harm, HarmKind, Operations, Request, Standard, series_id};
+use crate::run::marks::Period;
 
 /// The number of the latest troubled requests that show how often one occurs, and whom they affect.
 const RECENT: usize = 12;

@@ -2,8 +2,8 @@
 
 use netsplit_protocols::parts::narration::Progress;
 
-use crate::run::marks::Period;
 use super::{Harm, HarmKind, Operations, Recovery};
+use crate::run::marks::Period;
 
 /// A stall is the worst harm only if it takes at least one part in this many of the time in which the work is stuck.
 const STALL_SHARE: u64 = 4;

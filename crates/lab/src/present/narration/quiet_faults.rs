@@ -2,7 +2,7 @@
 
 use netsplit_protocols::parts::narration::{NarrationContext, Reason};
 use netsplit_sim::fault::{Entry, Fault, FaultKind};
-use netsplit_sim::time::{Nanos, MILLISECOND};
+use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{Arg, Text};
 
 use super::common::has_lost_messages;

@@ -6,7 +6,6 @@ use netsplit_sim::time::{Nanos, SECOND};
 
 use super::reasons::RunReason;
 use super::statement::format_digits;
-use crate::run::marks::Period;
 use crate::catalog::params::to_sim_distribution;
 use crate::check::failures;
 use crate::i18n::text::{translate, translate_count};
@@ -15,6 +14,7 @@ use crate::present::harm::{Request, describe_ongoing};
 use crate::present::narration::reasons::current_reasons;
 use crate::present::narration::statement::render_reason;
 use crate::run::experiment::Experiment;
+use crate::run::marks::Period;
 use crate::run::monitors::lost_writes;
 use crate::run::recording::last_second::LastSecond;
 use crate::run::recording::metrics::Bucket;

@@ -1,7 +1,7 @@
 //! Renders one reason in the active language.
 
 use netsplit_protocols::parts::names;
-use netsplit_protocols::parts::narration::{QuorumTally, Countdown};
+use netsplit_protocols::parts::narration::{Countdown, QuorumTally};
 use netsplit_sim::declare::{Kind, Param, Value};
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};

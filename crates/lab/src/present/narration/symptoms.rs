@@ -3,9 +3,9 @@
 
 use netsplit_protocols::parts::names;
 use netsplit_protocols::parts::narration::{NarrationContext, Reason};
-use netsplit_sim::history::OutcomeCounts;
 use netsplit_sim::declare::Value;
 use netsplit_sim::fault::Entry;
+use netsplit_sim::history::OutcomeCounts;
 use netsplit_sim::math;
 use netsplit_sim::time::SECOND;
 use netsplit_sim::view::{Arg, Text};

@@ -2,19 +2,19 @@
 //!
 //! A message is *held* while a TCP stream cannot get it across a cut link, and *released* when a retransmission succeeds.
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::core::{Core, InFlight, LinkEffect};
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::network::Transport;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::trace::Kind;
 
-use crate::run::marks::Period;
 use crate::catalog::ids::StringId;
 use crate::present::spacetime::intervals::IntervalTracker;
-use crate::present::spacetime::{ClockSample, HeldPeriod, EventDot, Lane, MessageArrow, SpaceTime};
+use crate::present::spacetime::{ClockSample, EventDot, HeldPeriod, Lane, MessageArrow, SpaceTime};
 use crate::run::experiment::Experiment;
 use crate::run::experiment::pacing::WorkLimit;
+use crate::run::marks::Period;
 use crate::run::numbering::{Numbering, core_in, locate_event, whole_core};
 use crate::run::time_travel::replay::Replay;
 use crate::run::timeline::spans::{FaultSpan, fault_spans};
@@ -228,7 +228,9 @@ fn in_flight_arrows(numbering: &Numbering, core: &Core, window_end: u64) -> Vec<
             sent: message.sent,
             at: if still_held { window_end.max(message.sent) } else { head.arrives },
             kind: numbering.kind(message.kind),
-            held: head.is_blocked.then(|| HeldPeriod { start: held_since, end: (!still_held).then_some(head.departed) }),
+            held: head
+                .is_blocked
+                .then(|| HeldPeriod { start: held_since, end: (!still_held).then_some(head.departed) }),
             ..MessageArrow::default()
         }
     };
@@ -295,7 +297,8 @@ fn held_period(
 /// Builds a node's lane with its downtime and pauses, clipped to `window`.
 fn lane(experiment: &Experiment, node: u32, window: (u64, u64)) -> Lane {
     let clip = |spans: Vec<(u64, u64)>| {
-        let clipped = spans.into_iter().map(|(from, to)| Period { from: from.max(window.0), to: to.min(window.1) });
+        let clipped =
+            spans.into_iter().map(|(from, to)| Period { from: from.max(window.0), to: to.min(window.1) });
         clipped.filter(|Period { from, to }| from < to).collect()
     };
     // A node is down from each crash until its next start.

@@ -52,14 +52,14 @@ impl LogicalClocks {
             self.events.get(&(cause / EVENTS_PER_INSTANCE)).and_then(|events| events.get(&cause))
         {
             clock.lamport = clock.lamport.max(cause.lamport);
-for seen in &cause.vector {
-let events = clock.events_of(seen.node);
-*events = seen.events.max(*events);
-}
-}
-clock.lamport += 1;
-*clock.events_of(node) += 1;
-self.nodes.insert(node, clock.clone());
+            for seen in &cause.vector {
+                let events = clock.events_of(seen.node);
+                *events = seen.events.max(*events);
+            }
+        }
+        clock.lamport += 1;
+        *clock.events_of(node) += 1;
+        self.nodes.insert(node, clock.clone());
         self.events.get_or_insert_with(event / EVENTS_PER_INSTANCE, Map::new).insert(event, clock.clone());
         clock
     }

@@ -4,8 +4,8 @@
 //! Labels are placed greedily in order of importance, and a label that does not fit is dropped.
 //! Positions and lengths are in pixels.
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
+use netsplit_sim::time::Nanos;
 
 use crate::catalog::ids::IntervalStyle;
 use crate::catalog::ids::StringId;

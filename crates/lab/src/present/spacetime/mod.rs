@@ -11,7 +11,7 @@ pub mod intervals;
 use std::ops::RangeInclusive;
 
 use netsplit_sim::time::Nanos;
-use netsplit_stage::{point, Point};
+use netsplit_stage::{Point, point};
 
 use crate::run::marks::Period;
 use crate::run::numbering::EVENTS_PER_INSTANCE;
@@ -22,7 +22,7 @@ use clocks::LogicalClocks;
 use intervals::{ClockReading, Interval};
 
 pub use builder::{SpaceTimeBuilder, space_time};
-pub use clocks::{VectorEntry, LogicalTime};
+pub use clocks::{LogicalTime, VectorEntry};
 
 /// The space-time diagram of a time window.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
@@ -120,7 +120,7 @@ impl MessageArrow {
     /// horizontally between two lanes while it waits.
     pub fn path(&self, x: impl Fn(u64) -> f64, y: impl Fn(u32) -> f64) -> ArrowPath {
         let from = point(x(self.sent), y(self.from));
-let to = point(x(self.at), y(self.to));
+        let to = point(x(self.at), y(self.to));
         let Some(held) = self.held else { return ArrowPath { points: vec![from, to], arrives: true } };
         // The message waits halfway between the sender's lane and the next lane toward the receiver.
         let mut nodes = self.from.min(self.to)..=self.from.max(self.to);

@@ -67,7 +67,8 @@ fn actor(node: &NodeFrame, label: Option<&NodeLabel>) -> Actor {
 
 /// Names the first fault on a running node, such as "Slow ×8".
 fn impairment(node: &NodeFrame) -> Option<String> {
-    let BadgeFrame { kind, amount } = node.badges.iter().find(|BadgeFrame { kind, .. }| FaultType::from_id(kind).is_some())?;
+    let BadgeFrame { kind, amount } =
+        node.badges.iter().find(|BadgeFrame { kind, .. }| FaultType::from_id(kind).is_some())?;
     let name = text::lookup(&format!("scene-fault-{}", kind.replace('_', "-")))
         .unwrap_or_else(|| labels::fault(kind));
     Some(format!("{name} {amount}").trim_end().to_owned())

@@ -3,9 +3,9 @@
 //! Nodes cannot supply them: a node forgets its counts when it crashes, does not know whether its response arrived, and
 //! knows nothing of the warm-up.
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::scene::{Counter, Note, RunTotal, Scene, Tone};
 use netsplit_sim::text;
+use netsplit_sim::time::Nanos;
 
 use crate::run::experiment::Experiment;
 use crate::run::experiment::statistics::ended_in_last_second;

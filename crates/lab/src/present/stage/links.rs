@@ -25,7 +25,10 @@ pub(super) fn faulty_link(link: &LinkFrame, all: &[LinkFrame]) -> Link {
         (true, true) => Link { ends: DirectedLink { from: low, to: high }, state: LinkState::Cut },
         (true, false) => Link { ends: DirectedLink { from: low, to: high }, state: LinkState::OneWayCut },
         (false, true) => Link { ends: DirectedLink { from: high, to: low }, state: LinkState::OneWayCut },
-        (false, false) => Link { ends: DirectedLink { from: low, to: high }, state: LinkState::Degraded(labels::fault(&link.state)) },
+        (false, false) => Link {
+            ends: DirectedLink { from: low, to: high },
+            state: LinkState::Degraded(labels::fault(&link.state)),
+        },
     }
 }
 

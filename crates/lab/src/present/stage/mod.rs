@@ -16,10 +16,12 @@ mod waits;
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::record::Hues;
 use netsplit_scenario::Zone;
-use netsplit_sim::network::DirectedLink;
 use netsplit_sim::declare::MessageKind;
+use netsplit_sim::network::DirectedLink;
 use netsplit_sim::node::Action;
-use netsplit_sim::scene::{ClientServer, Board, BoardKind, DECIMAL_MARK, GROUP_MARK, Group, Scene, SceneContext, Table};
+use netsplit_sim::scene::{
+    Board, BoardKind, ClientServer, DECIMAL_MARK, GROUP_MARK, Group, Scene, SceneContext, Table,
+};
 use netsplit_sim::trace::Ring;
 use netsplit_stage::{InFlight, LinkState, Partition, Snapshot};
 
@@ -163,8 +165,16 @@ pub(crate) fn messages_in_flight(frame: &Frame, legend: &[LegendEntry]) -> Vec<I
             (elapsed / message.due.saturating_sub(message.departed).max(1) as f64).clamp(0.05, 0.95);
         let kind = MessageKind::new("", entry.role(), entry.shape());
         let ends = DirectedLink::new(message.from, message.to);
-let name = entry.label.clone();
-        Some(InFlight { ends, sent: message.sent, progress, kind, name, value: String::new(), is_lost: false })
+        let name = entry.label.clone();
+        Some(InFlight {
+            ends,
+            sent: message.sent,
+            progress,
+            kind,
+            name,
+            value: String::new(),
+            is_lost: false,
+        })
     });
     in_flight.take(MAX_STILL_MESSAGES).collect()
 }

@@ -1,7 +1,7 @@
 //! Fills the small chart of a board from the run's recording.
 
-use netsplit_sim::scene::{TrendSample, TrendFault, Trend};
-use netsplit_sim::time::{TimeRange, SECOND};
+use netsplit_sim::scene::{Trend, TrendFault, TrendSample};
+use netsplit_sim::time::{SECOND, TimeRange};
 
 use crate::run::experiment::Experiment;
 
@@ -27,5 +27,7 @@ pub(super) fn complete(experiment: &Experiment, trend: &mut Trend) {
     let latest = trend.samples.last().map_or(start, |sample| sample.time);
     let faults = experiment.faults();
     let visible = faults.iter().filter(|fault| !fault.no_effect && fault.from < latest && fault.to > start);
-    trend.faults = visible.map(|fault| TrendFault { start: fault.from, end: fault.to.min(latest), name: fault.name() }).collect();
+    trend.faults = visible
+        .map(|fault| TrendFault { start: fault.from, end: fault.to.min(latest), name: fault.name() })
+        .collect();
 }

@@ -1,8 +1,8 @@
 //! Shows the two copies of each Byzantine server side by side, inside one outline.
 
 use netsplit_on_demand::{on_demand, part};
+use netsplit_sim::core::{Core, TwinPair};
 use netsplit_sim::network::DirectedLink;
-use netsplit_sim::core::{TwinPair, Core};
 use netsplit_sim::scene::{Group, Outline, Scene, Tone};
 use netsplit_sim::text;
 use netsplit_stage::Snapshot;
@@ -24,7 +24,8 @@ pub(super) fn complete(core: &Core, scene: &mut Scene) {
 pub(super) fn hide_partitioned_links(snapshot: &mut Snapshot) {
     let Snapshot { actors, links, partitions, .. } = snapshot;
     if actors.iter().any(|actor| actor.identity != actor.id) {
-        let is_cut = |ends: DirectedLink| partitions.iter().any(|partition| partition.separates(ends.from, ends.to));
+        let is_cut =
+            |ends: DirectedLink| partitions.iter().any(|partition| partition.separates(ends.from, ends.to));
         on_demand!(part::TWINS, links.retain(|link| !is_cut(link.ends)));
     }
 }

@@ -6,8 +6,8 @@
 //! too. A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
 use netsplit_scenario::{Action, Branch, Duration, Fault, Operation, Scenario};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
+use netsplit_sim::time::Nanos;
 
 use crate::catalog::declarations::capabilities_of;
 use crate::i18n::numbers::format_time;

@@ -15,10 +15,10 @@ pub mod diff;
 
 pub use comparison::compared_scenario;
 
-use netsplit_sim::time::Nanos;
 use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::document::View;
 use netsplit_scenario::{Branch, Compare, Problem, Problems, Scenario, limits};
+use netsplit_sim::time::Nanos;
 
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;

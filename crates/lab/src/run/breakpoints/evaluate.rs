@@ -7,9 +7,9 @@
 //! A [`Breakpoint`] keeps its condition in `at`, and `on` says whether it is enabled. A *fact* is a labeled
 //! value in a node's view. The *cursor* is the run's current position.
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::history::{Observation, ObservationKind, Outcome};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::trace::Kind;
 use netsplit_sim::view::{Detail, Item};
 
@@ -194,9 +194,14 @@ pub(super) fn has_occurred(experiment: &Experiment, condition: &StopCondition, s
                 .filter(|observation| matches_node(observation.node.0))
                 .map(|observation| &observation.kind);
             match kind.as_str() {
-                "notable" => observed.any(|kind| matches!(kind, ObservationKind::Note { is_notable: true, .. })),
+                "notable" => {
+                    observed.any(|kind| matches!(kind, ObservationKind::Note { is_notable: true, .. }))
+                }
                 "failed" => observed.any(|kind| {
-                    matches!(kind, ObservationKind::Complete { outcome: Outcome::Fail(_) | Outcome::Unknown(_), .. })
+                    matches!(
+                        kind,
+                        ObservationKind::Complete { outcome: Outcome::Fail(_) | Outcome::Unknown(_), .. }
+                    )
                 }),
                 "lost" => observed.any(|kind| matches!(kind, ObservationKind::Lost { .. })),
                 id => step.records.iter().any(|record| record.kind.id() == id && matches_node(record.node)),

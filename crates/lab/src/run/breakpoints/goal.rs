@@ -1,7 +1,7 @@
 //! Goals: sets of conditions that stop a run the first time they all hold together.
 
-use netsplit_sim::time::Nanos;
 use netsplit_scenario::BreakpointSpec;
+use netsplit_sim::time::Nanos;
 
 use crate::run::breakpoints::evaluate::{Step, condition_holds, due_time, has_occurred, may_have_changed};
 use crate::run::breakpoints::spec::from_specs;
@@ -46,7 +46,9 @@ impl GoalTracker {
         for (condition, since) in self.conditions.iter().zip(&mut self.true_since) {
             *since = match condition {
                 // An occurrence cannot be tested afterward, so keep it if it lies in the past.
-                StopCondition::Event { .. } | StopCondition::Message(_) => since.filter(|since| *since <= now),
+                StopCondition::Event { .. } | StopCondition::Message(_) => {
+                    since.filter(|since| *since <= now)
+                }
                 StopCondition::At(time) => (*time <= now).then_some(*time),
                 _ => {
                     condition_holds(experiment, condition).then(|| since.map_or(now, |since| since.min(now)))

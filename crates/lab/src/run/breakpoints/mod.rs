@@ -10,8 +10,8 @@ pub(crate) mod evaluate;
 pub(crate) mod goal;
 pub(crate) mod spec;
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::history::Observation;
+use netsplit_sim::time::Nanos;
 
 use crate::catalog::ids::string_id_enum;
 use crate::run::experiment::Experiment;

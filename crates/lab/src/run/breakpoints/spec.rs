@@ -89,13 +89,21 @@ fn from_spec(experiment: &Experiment, spec: &BreakpointSpec) -> Option<Breakpoin
             (0..=u8::MAX).find(|kind| message_id(experiment, *kind).is_some_and(|id| id == name))?,
         )
     } else if let Some(id) = &spec.metric {
-        StopCondition::Metric { id: id.clone(), above: spec.above.is_some(), threshold: spec.above.or(spec.below)? }
+        StopCondition::Metric {
+            id: id.clone(),
+            above: spec.above.is_some(),
+            threshold: spec.above.or(spec.below)?,
+        }
     } else if let Some(id) = &spec.promise {
         StopCondition::Promise { id: id.clone(), outcome: PromiseOutcome::from_id(spec.is.as_ref()?)? }
     } else if let Some(share) = spec.answered {
         StopCondition::Answered { fraction: share, latency: spec.within?.0 }
     } else {
-        StopCondition::Fact { node: node_index(spec.node.as_ref()?)?, label: spec.fact.clone()?, value: spec.becomes.clone()? }
+        StopCondition::Fact {
+            node: node_index(spec.node.as_ref()?)?,
+            label: spec.fact.clone()?,
+            value: spec.becomes.clone()?,
+        }
     };
     Some(Breakpoint { is_enabled: !spec.off, ..Breakpoint::new(condition) })
 }

@@ -20,11 +20,11 @@ use std::any::Any;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use netsplit_sim::time::Nanos;
 use netsplit_checker::History;
 use netsplit_checker::live::{LiveChecker, Violation};
 use netsplit_protocols::operations::{Model, Object};
 use netsplit_protocols::registry::Algorithm;
+use netsplit_sim::time::Nanos;
 
 use objects::{ObjectCheckers, has_special_objects};
 

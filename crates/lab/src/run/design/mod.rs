@@ -21,8 +21,8 @@ use netsplit_protocols::registry::Algorithm;
 use netsplit_protocols::systems::design::{Category, DESIGN};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::design::{DesignNodes, Objective};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::{Promise, Settings};
+use netsplit_sim::time::Nanos;
 
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;

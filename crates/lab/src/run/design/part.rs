@@ -7,9 +7,9 @@ use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 
 use netsplit_scenario::{Action, Duration, Fault, LinkName, MessageName, Scenario, Target};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::composite::{Feed, Member};
 use netsplit_sim::fault::{self, FaultKind, Selector};
+use netsplit_sim::time::Nanos;
 
 use crate::run::design::{keeps_inputs_of, member_names};
 use crate::run::experiment::memory::{memory_bytes, set_memory_budget};

@@ -3,9 +3,9 @@
 //! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
 //! A scenario saves them as `view.cursor` and `view.reached`.
 
-use netsplit_sim::time::Nanos;
 use netsplit_scenario::document::{Cursor, Semantics, TraceHash};
 use netsplit_scenario::{Duration, Scenario, to_value};
+use netsplit_sim::time::Nanos;
 
 use crate::catalog::declarations::ENGINE_SEMANTICS;
 use crate::catalog::redaction::shared_document;

@@ -11,9 +11,9 @@
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::names;
 use netsplit_scenario::{Action, Duration, Fault, Operation, Problem, Problems, Scenario};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::fault::FaultType;
 use netsplit_sim::history::Function;
+use netsplit_sim::time::Nanos;
 use serde_json::Value;
 
 use crate::catalog::declarations::ADD_NODE;

@@ -23,9 +23,9 @@ use netsplit_protocols::parts::names::{Naming, NamingScope};
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::design::DesignNodes;
 use netsplit_scenario::{Problems, Scenario};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::Simulation;
 use netsplit_sim::history::Observation;
+use netsplit_sim::time::Nanos;
 
 use crate::catalog::declarations::capabilities_of;
 use crate::run::breakpoints::StopConditions;

@@ -5,12 +5,12 @@
 //! the interpreter's estimate of its own time, in microseconds. Work decides where a call returns and where
 //! snapshots are taken, and never what happens in the run. Other runs do no work.
 
-use netsplit_sim::time::Nanos;
 use netsplit_interpreter::work_done;
+use netsplit_sim::time::Nanos;
 
-use crate::run::marks::EventMark;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::event_loop::RunOutcome;
+use crate::run::marks::EventMark;
 use crate::run::numbering::{has_run, locate_event};
 use crate::run::time_travel::Position;
 
@@ -115,5 +115,9 @@ impl Experiment {
 /// The event to which [`Experiment::step_back`] would move from `event`, so that a caller can
 /// seek there in slices. Only runs of user-written code know this, and only for their recent events.
 pub fn position_before(experiment: &Experiment, event: u64) -> Option<EventMark> {
-    experiment.time_travel.step_log.step_before(event).map(|step| EventMark { event: step.end.events, time: step.end.now })
+    experiment
+        .time_travel
+        .step_log
+        .step_before(event)
+        .map(|step| EventMark { event: step.end.events, time: step.end.now })
 }

@@ -49,10 +49,18 @@ impl Experiment {
     pub fn operation_counts(&self) -> OperationCounts {
         // The tally needs no replay behind the frontier, but it includes the warm-up.
         if self.scenario.workload.warm_up.0 == 0 {
-            return OperationCounts { ok: self.tally().ok, failed: self.tally().failed, overdue: self.overdue_count() };
+            return OperationCounts {
+                ok: self.tally().ok,
+                failed: self.tally().failed,
+                overdue: self.overdue_count(),
+            };
         }
         let counts = self.metrics().operations();
-        OperationCounts { ok: counts.ok, failed: counts.failed + counts.timed_out, overdue: self.overdue_count() }
+        OperationCounts {
+            ok: counts.ok,
+            failed: counts.failed + counts.timed_out,
+            overdue: self.overdue_count(),
+        }
     }
 }
 

@@ -7,9 +7,9 @@
 
 use netsplit_checker::{Call, Event, Record};
 use netsplit_protocols::registry::Algorithm;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::Simulation;
 use netsplit_sim::small;
+use netsplit_sim::time::Nanos;
 
 use crate::run::experiment::Experiment;
 use crate::run::monitors::survivors::{Survivors, VersionLists, acknowledged_write};

@@ -7,11 +7,11 @@
 use netsplit_checker::{Call, History};
 use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::Algorithm;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::Simulation;
-use netsplit_sim::history::{StoredValue, Key, Observation, ObservationKind};
+use netsplit_sim::history::{Key, Observation, ObservationKind, StoredValue};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 use netsplit_sim::watch::Violation;
 
@@ -175,10 +175,15 @@ pub(crate) fn occurred_at(experiment: &Experiment, record: &ViolationRecord) -> 
 }
 
 /// The violation that has reported the loss of this write, if one has.
-pub(crate) fn report_of_loss(experiment: &Experiment, key: Key, value: StoredValue) -> Option<&ViolationRecord> {
+pub(crate) fn report_of_loss(
+    experiment: &Experiment,
+    key: Key,
+    value: StoredValue,
+) -> Option<&ViolationRecord> {
     let history = experiment.instance().history();
-    let is_wanted =
-        |invoke: usize| history.call(&history.records()[invoke]).and_then(written_version) == Some((key, value));
+    let is_wanted = |invoke: usize| {
+        history.call(&history.records()[invoke]).and_then(written_version) == Some((key, value))
+    };
     let mut reports = experiment.instance().lost_writes.iter().flat_map(LostWriteMonitor::reported);
     let (_, event) = reports.find(|(invoke, _)| is_wanted(*invoke))?;
     let mut violations = experiment.recorder.invariant_violations.iter();

@@ -4,7 +4,7 @@
 //! Tombstones look alike, so they are counted: a key's third delete survives if the key has three tombstones.
 
 use netsplit_checker::versions::VersionSet;
-use netsplit_checker::{CasResult, Call, Event, Outcome, Record};
+use netsplit_checker::{Call, CasResult, Event, Outcome, Record};
 use netsplit_sim::Simulation;
 use netsplit_sim::small::{self, Map};
 use netsplit_sim::view::StoredData;

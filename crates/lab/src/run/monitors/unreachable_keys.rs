@@ -5,10 +5,10 @@
 
 use netsplit_checker::{Cause, Event, History, Outcome};
 use netsplit_protocols::parts::names;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::history::{Observation, ObservationKind};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 use netsplit_sim::watch::Violation;
 

@@ -1,9 +1,9 @@
 //! Joins the bands that a system reports at each sample into periods. A *band* is a labeled interval on a lane of the
 //! timeline, such as one node's time as leader.
 
-use netsplit_sim::view::LaneBand;
 use netsplit_sim::digest;
 use netsplit_sim::small::Map;
+use netsplit_sim::view::LaneBand;
 
 /// The consecutive samples at which a system reported the same band. Times are in nanoseconds.
 #[derive(Clone, Debug)]

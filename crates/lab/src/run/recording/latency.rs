@@ -7,8 +7,8 @@
 //! latency would seem to fall while a queue grows.
 
 use hdrhistogram::Histogram;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::history::Tally;
+use netsplit_sim::time::Nanos;
 use serde::Serialize;
 
 /// The histograms' precision for the whole run, in significant decimal digits.

@@ -307,8 +307,12 @@ impl OperationMetrics {
     pub(crate) fn latency_curve(&self, overdue_count: u64) -> Vec<LatencyPoint> {
         let answered_share = self.ok as f64 / (self.latencies.all.count() + overdue_count) as f64;
         let quantiles = (0..=99).map(|percent| f64::from(percent) / 100.0).chain([0.995, 0.999, 0.9999, 1.0]);
-        let point =
-            |quantile| Some(LatencyPoint { latency_ms: self.latencies.successes().quantile(quantile)?, share: quantile * answered_share });
+        let point = |quantile| {
+            Some(LatencyPoint {
+                latency_ms: self.latencies.successes().quantile(quantile)?,
+                share: quantile * answered_share,
+            })
+        };
         quantiles.filter_map(point).collect()
     }
 }

@@ -13,8 +13,8 @@ pub(crate) mod stalls;
 pub(crate) mod write_outage;
 
 pub(crate) use last_second::LastSecond;
-pub use metrics::LatencyPoint;
 pub use latency::Latency;
 pub(crate) use latency::LatencyByOutcome;
+pub use metrics::LatencyPoint;
 pub use metrics::bucket_width;
 pub use write_outage::WriteOutage;

@@ -30,7 +30,9 @@ pub(crate) fn to_call(operation: &Operation, objects: &'static [Object]) -> Call
         Function::Write | Function::Publish => Call::Write { key, value },
         Function::Delete => Call::Write { key, value: Call::DELETED },
         Function::Cas if expected == EXPECTS_ZERO => Call::Cas { key, old: Some(0), new: value },
-        Function::Cas => Call::Cas { key, old: Some(expected).filter(|old| *old != Operation::ABSENT), new: value },
+        Function::Cas => {
+            Call::Cas { key, old: Some(expected).filter(|old| *old != Operation::ABSENT), new: value }
+        }
         Function::Call => Call::Work,
         _ => {
             let is_background = number >= Operation::FIRST_BACKGROUND;

@@ -15,12 +15,12 @@ use netsplit_protocols::parts::client::is_manual;
 use netsplit_protocols::parts::names::Naming;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::Workload;
-use netsplit_sim::time::Nanos;
-use netsplit_sim::view::RequestCount;
 use netsplit_sim::Simulation;
 use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, Outcome, Tally};
 use netsplit_sim::lists::Lists;
 use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::RequestCount;
 
 use crate::run::design::endpoints::EndpointSample;
 use crate::run::monitors::lost_writes::{
@@ -347,7 +347,11 @@ impl Recorder {
             endpoints,
             load: core.nodes.iter().map(|node| node.busy + node.queued).collect(),
             values: self.series.iter().map(series_value).collect(),
-            requests_served: partitioning.shares.iter().map(|share| RequestCount { node: share.node, requests: share.requests }).collect(),
+            requests_served: partitioning
+                .shares
+                .iter()
+                .map(|share| RequestCount { node: share.node, requests: share.requests })
+                .collect(),
             awaits_operator: view.remedy.is_some(),
         });
         // The first sample is taken one interval into the run, so its bands are extended back to the start.
@@ -389,7 +393,9 @@ impl Recorder {
                 });
                 None
             }
-            ObservationKind::Lost { receiver, message_kind: kind } => Some(LogEvent::Lost { to: receiver.0, kind }),
+            ObservationKind::Lost { receiver, message_kind: kind } => {
+                Some(LogEvent::Lost { to: receiver.0, kind })
+            }
             ObservationKind::Violation(violation) => {
                 let text = violation.text.clone();
                 // An invariant without a record would count as kept, so its first violation is exempt from the limit.

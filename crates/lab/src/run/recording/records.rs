@@ -1,13 +1,13 @@
 //! The record types that the recorder stores.
 
 use netsplit_checker::{self as checker};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::history::{Cause, Function, Operation, Outcome};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{RequestCount, Text};
 use netsplit_sim::watch::Violation;
 
-use crate::run::marks::EventMark;
 use crate::run::design::endpoints::EndpointSample;
+use crate::run::marks::EventMark;
 use crate::run::recording::latency::LatencyHistogram;
 
 /// A client operation that has been invoked and has not completed.
@@ -115,9 +115,9 @@ pub(crate) struct ViolationRecord {
 }
 
 impl ViolationRecord {
- pub(crate) fn mark(&self) -> EventMark {
- EventMark { event: self.event, time: self.time }
-}
+    pub(crate) fn mark(&self) -> EventMark {
+        EventMark { event: self.event, time: self.time }
+    }
 }
 
 /// A start or a crash of a node's process.

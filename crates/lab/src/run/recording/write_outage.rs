@@ -3,9 +3,9 @@
 //! A write outage is a [stall](super::stalls) of the writes in which one of them failed or waited unusually long. Time in
 //! which no client tries to write is not an outage.
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::history::{Cause, Function, Operation, Outcome, Step};
 use netsplit_sim::lists::Lists;
+use netsplit_sim::time::Nanos;
 use serde::Serialize;
 
 use crate::run::recording::latency::{BUCKET_DIGITS, LatencyHistogram};

@@ -2,8 +2,8 @@
 
 use netsplit_scenario::names::split_node;
 use netsplit_scenario::{Duration, Fault, LEADER, Scenario, Target};
-use netsplit_sim::view::RequestCount;
 use netsplit_sim::fault::FaultType;
+use netsplit_sim::view::RequestCount;
 
 use super::{join_largest_side, servers_and_helpers, walk};
 use crate::run::experiment::Experiment;
@@ -27,7 +27,12 @@ pub(crate) struct Cast {
 /// The number of requests that each server has received so far, by node. Empty if the system does not say.
 pub(crate) fn request_counts(run: &Experiment) -> Vec<RequestCount> {
     let view = run.simulation.overview();
-    view.partitioning.shares.iter().map(|it| RequestCount { node: it.node, requests: it.requests }).chain(view.routed_requests).collect()
+    view.partitioning
+        .shares
+        .iter()
+        .map(|it| RequestCount { node: it.node, requests: it.requests })
+        .chain(view.routed_requests)
+        .collect()
 }
 
 impl Cast {

@@ -7,18 +7,18 @@ mod whole;
 
 pub(crate) use netsplit_protocols::parts::capabilities::script::Session;
 pub use netsplit_protocols::parts::capabilities::script::Status;
-use netsplit_protocols::parts::capabilities::script::{ScriptError, Execution, Script};
+use netsplit_protocols::parts::capabilities::script::{Execution, Script, ScriptError};
 
 use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_scenario::{Action, Duration, Params, Problem, ProblemMessage, Problems, Scenario, limits};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::{ActionParam, ActionParamKind};
 use netsplit_sim::small;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 pub(crate) use self::report::statement_reports;
 pub use self::report::{KeyChoice, StatementReport, key_choices};
-pub use self::whole::{ScriptScenario, MAX_TEXT_BYTES, scenario_for};
+pub use self::whole::{MAX_TEXT_BYTES, ScriptScenario, scenario_for};
 use crate::catalog::declarations::capabilities_of;
 use crate::catalog::params::resolve_settings;
 use crate::i18n::text::{render_text, translate};
@@ -168,8 +168,10 @@ impl ScriptFormat {
             };
             let texts: Vec<&str> = statements.iter().map(|index| self.text(&actions[*index])).collect();
             let checked = self.script.check_together(&settings, setup, &texts);
-            checked
-                .map_err(|ScriptError { statement: index, message: reason }| InvalidAction { index: index.map_or(part[0], |it| statements[it]), reason: render(&reason) })?;
+            checked.map_err(|ScriptError { statement: index, message: reason }| InvalidAction {
+                index: index.map_or(part[0], |it| statements[it]),
+                reason: render(&reason),
+            })?;
         }
         Ok(())
     }

@@ -5,9 +5,9 @@ use netsplit_protocols::registry;
 use netsplit_scenario::{Action, Scenario};
 
 use super::{ScriptFormat, Statement, render};
-use crate::run::script::InvalidAction;
 use crate::catalog::defaults::default_scenario;
 use crate::i18n::text::translate;
+use crate::run::script::InvalidAction;
 
 /// The longest text that is read, including its comments and its output (bytes).
 pub const MAX_TEXT_BYTES: usize = 100_000;
@@ -39,7 +39,10 @@ impl ScriptFormat {
         // The faults and the later changes of data were timed for the previous script.
         scenario.faults.clear();
         scenario.actions.retain(|action| self.is_setup(action));
-        let statements = whole.statements.into_iter().map(|SessionStatement { session: node, text }| Statement::new(node, text));
+        let statements = whole
+            .statements
+            .into_iter()
+            .map(|SessionStatement { session: node, text }| Statement::new(node, text));
         self.set_statements(scenario, &statements.collect::<Vec<_>>(), &[]);
         let blame = |action: &Action, reason: String| {
             let start: String = self.text(action).chars().take(MAX_QUOTED_CHARS).collect();
@@ -54,7 +57,8 @@ impl ScriptFormat {
         for action in &scenario.actions {
             self.check(&action.kind, self.text(action)).map_err(|reason| blame(action, reason))?;
         }
-        self.check_together(scenario).map_err(|InvalidAction { index, reason }| blame(&scenario.actions[index], reason))?;
+        self.check_together(scenario)
+            .map_err(|InvalidAction { index, reason }| blame(&scenario.actions[index], reason))?;
         Ok(Some(whole.remarks.iter().map(render).collect()))
     }
 }

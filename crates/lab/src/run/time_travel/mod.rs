@@ -9,8 +9,8 @@ pub(crate) mod snapshots;
 mod step_log;
 mod waypoints;
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::Simulation;
+use netsplit_sim::time::Nanos;
 
 use crate::run::recording::recorder::Checkpoint;
 use snapshots::{MEMORY_BUDGET, Snapshot, Snapshots};

@@ -1,11 +1,11 @@
 //! The entries of a timeline, and how each is scheduled in the simulation.
 
 use netsplit_scenario::Fault;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::Simulation;
 use netsplit_sim::composite::WHOLE_MEMBER;
 use netsplit_sim::fault;
 use netsplit_sim::node::{self, NodeId};
+use netsplit_sim::time::Nanos;
 
 use crate::run::experiment::Experiment;
 use crate::run::setup::{node_index, part_name};

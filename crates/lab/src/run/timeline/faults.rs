@@ -3,17 +3,17 @@
 //! A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
 use netsplit_scenario::{Fault, Scenario, Target};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
 use serde::{Deserialize, Serialize};
 
-use crate::run::recording::recorder::NoOpEntry;
 use crate::catalog::ids::FaultType;
 use crate::catalog::no_op_faults::no_op_reason;
 use crate::i18n::{labels, nodes, text};
 use crate::run::experiment::Experiment;
+use crate::run::recording::recorder::NoOpEntry;
 use crate::run::recording::records::LifecycleEvent;
 use crate::run::timeline::entry::Origin;
 use crate::run::timeline::leader::with_leader_resolved;
@@ -99,7 +99,7 @@ fn fault_blocks(experiment: &Experiment, spans: &[FaultSpan]) -> Vec<FaultBlock>
             kind: fault.kind.clone(),
             label,
             target,
-nodes: names_mut(&mut resolved.target.clone()).into_iter().map(|name| name.clone()).collect(),
+            nodes: names_mut(&mut resolved.target.clone()).into_iter().map(|name| name.clone()).collect(),
             cuts_power: cuts_power(fault),
             from,
             to,

@@ -15,8 +15,8 @@ pub(crate) mod recovery;
 pub(crate) mod resolve;
 pub(crate) mod spans;
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
+use netsplit_sim::time::Nanos;
 
 use entry::{Entry, EntryKind, Origin};
 pub use faults::{FaultBlock, expanded_scenario};
@@ -55,7 +55,8 @@ impl Timeline {
     pub(super) fn mark_scheduled(&mut self, leaders: &[NodeId]) {
         // After a rewind, the entry is scheduled again, but its hits are already recorded.
         if self.leaders_hit(self.scheduled).is_empty() {
-            self.leader_hits.extend(leaders.iter().map(|leader| LeaderHit { entry: self.scheduled, node: *leader }));
+            self.leader_hits
+                .extend(leaders.iter().map(|leader| LeaderHit { entry: self.scheduled, node: *leader }));
         }
         self.scheduled += 1;
     }

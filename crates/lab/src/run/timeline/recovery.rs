@@ -67,7 +67,9 @@ pub(crate) fn longest_recovery_time(experiment: &Experiment) -> Nanos {
 pub(crate) fn aftermath(experiment: &Experiment, span: &FaultSpan) -> Nanos {
     let length = span.end - span.fault.at;
     let effect = match span.fault.kind {
-        FaultKind::DelayMessage(delay) | FaultKind::Latency(delay) | FaultKind::Reorder { delay, .. } => delay,
+        FaultKind::DelayMessage(delay) | FaultKind::Latency(delay) | FaultKind::Reorder { delay, .. } => {
+            delay
+        }
         FaultKind::Bandwidth(_) => experiment.simulation.core().links_drained_at().saturating_sub(span.end),
         FaultKind::ClockOffset(error) | FaultKind::ClockJump(error) => error.unsigned_abs(),
         FaultKind::ClockDrift(ppm) => (length as f64 * ppm.abs() / 1e6) as u64,

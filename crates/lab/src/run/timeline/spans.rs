@@ -2,14 +2,14 @@
 //!
 //! A fault lasts for its duration, except that a `restart` ends the crashes and pauses of its nodes early.
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::core::Core;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::{NodeId, node};
 
-use crate::run::recording::recorder::NoOpEntry;
 use crate::run::experiment::Experiment;
 use crate::run::numbering::whole_core;
+use crate::run::recording::recorder::NoOpEntry;
 use crate::run::timeline::entry::{EntryKind, Origin};
 use crate::run::timeline::leader::engine_faults;
 

@@ -9,9 +9,9 @@ mod vocabulary;
 use netsplit_scenario::validate::nearest;
 use netsplit_scenario::{BreakpointSpec, Scenario};
 
-use crate::i18n::labeled::Labeled;
 use crate::catalog::declarations::message_labels;
 use crate::check::warnings::Diagnostics;
+use crate::i18n::labeled::Labeled;
 use crate::i18n::text;
 use crate::present::breakpoint_choices::metric_choices;
 use crate::run::breakpoints::goal::counted_from_cursor;

@@ -4,12 +4,12 @@ use netsplit_protocols::parts::narration::ReasonKind;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
-use crate::run::marks::Period;
 use crate::check::explain::registers::truncate_duration;
 use crate::i18n::numbers::format_duration;
 use crate::i18n::text::translate;
 use crate::present::narration::SettingName;
 use crate::present::narration::statement::starts_with_name;
+use crate::run::marks::Period;
 use crate::teach::counterexample::Step;
 
 /// Separates the bold beginning of a sentence from the rest.

@@ -3,13 +3,11 @@
 use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::{Algorithm, Hues, Leader, fault_model};
 use netsplit_scenario::Action;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Detail;
 
-use crate::run::marks::Period;
-use crate::run::recording::recorder::NoOpEntry;
 use crate::catalog::declarations::capabilities_of;
 use crate::i18n::labels;
 use crate::i18n::numbers::{decimal_separator, format_count, format_decimal};
@@ -18,7 +16,9 @@ use crate::present::narration::statement::capitalize;
 use crate::present::titles::title_or_name;
 use crate::run::design::{algorithm_at, part_leader};
 use crate::run::experiment::Experiment;
+use crate::run::marks::Period;
 use crate::run::numbering::message_label;
+use crate::run::recording::recorder::NoOpEntry;
 use crate::run::script::ScriptFormat;
 use crate::run::timeline::entry::Origin;
 use crate::run::timeline::leader::engine_faults;
@@ -328,7 +328,9 @@ fn kind_message(kind: &FaultKind) -> (&'static str, Args) {
         FaultKind::Latency(added) => ("latency", vec![time(added)]),
         FaultKind::Bandwidth(limit) => ("bandwidth", vec![("limit", format_count(limit))]),
         FaultKind::TrafficSpike(by) => ("traffic-spike", vec![factor(by)]),
-        FaultKind::HotKey { key, fraction: share } => ("hot-key", vec![("key", names::format_key(key)), percent(share)]),
+        FaultKind::HotKey { key, fraction: share } => {
+            ("hot-key", vec![("key", names::format_key(key)), percent(share)])
+        }
         FaultKind::DropMessage => ("drop-message", vec![]),
         FaultKind::DelayMessage(by) => ("delay-message", vec![time(by)]),
         FaultKind::DuplicateMessage(after) => ("duplicate-message", vec![time(after)]),

@@ -48,9 +48,13 @@ pub(super) fn build(experiment: &Experiment, drafts: &[Draft], promise: &str) ->
 }
 
 fn leader_lane(experiment: &Experiment, drafts: &[Draft], promise: &str) -> Option<Lane> {
-    let mut lanes =
-        experiment.instance().lanes().into_iter().filter(|labeled| LEADER_LANES.contains(&labeled.value.as_str()));
-    let Labeled { value: id, label: title } = if LOCK_PROMISES.contains(&promise) { lanes.next_back() } else { lanes.next() }?;
+    let mut lanes = experiment
+        .instance()
+        .lanes()
+        .into_iter()
+        .filter(|labeled| LEADER_LANES.contains(&labeled.value.as_str()));
+    let Labeled { value: id, label: title } =
+        if LOCK_PROMISES.contains(&promise) { lanes.next_back() } else { lanes.next() }?;
     // Bands are sampled, so each begins up to one interval late.
     let interval = experiment.recorder.sample_interval;
     let first = drafts.first()?.period.from;

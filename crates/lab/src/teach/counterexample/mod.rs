@@ -21,8 +21,8 @@ mod story;
 pub(super) mod violation;
 
 use netsplit_scenario::{Problem, ProblemMessage, Problems, Scenario};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
+use netsplit_sim::time::Nanos;
 use serde::{Deserialize, Serialize};
 
 use crate::present::narration::statement::capitalize;

@@ -5,10 +5,10 @@
 
 use std::ops::Range;
 
-use netsplit_sim::time::Nanos;
 use netsplit_protocols::registry;
 use netsplit_scenario::seed::fnv1a;
 use netsplit_scenario::{Duration, Problems, Scenario, Semantics, limits};
+use netsplit_sim::time::Nanos;
 use serde::{Deserialize, Serialize};
 
 use crate::batch::search::{Coverage, DEFAULT_RUNS, Query, Shrunk, UndecidedRuns};

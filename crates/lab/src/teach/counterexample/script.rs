@@ -4,9 +4,9 @@
 
 use netsplit_protocols::parts::capabilities::FirstDifference;
 use netsplit_scenario::Params;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::Kind;
 use netsplit_sim::small;
+use netsplit_sim::time::Nanos;
 
 use super::draft::{Draft, join_sentences};
 use super::faults::Disturbances;

@@ -1,7 +1,7 @@
 //! Describes what the statements of a script did, in the order in which they did it.
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
+use netsplit_sim::time::Nanos;
 
 use super::draft::{Draft, Topic};
 use crate::i18n::text::translate;

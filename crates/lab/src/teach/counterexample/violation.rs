@@ -5,10 +5,9 @@
 
 use netsplit_checker::{Call, Event};
 use netsplit_on_demand::{on_demand, part};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::declare::{Aspect, Condition};
+use netsplit_sim::time::Nanos;
 
-use crate::run::marks::{Period, EventMark};
 use crate::catalog::ids::StringId;
 use crate::check::assumptions::conditions_broken_since;
 use crate::check::consistency::LINEARIZABLE;
@@ -18,11 +17,12 @@ use crate::check::liveness::find_stalls;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_one};
 use crate::check::{byzantine, watched};
 use crate::i18n::labels;
-use crate::run::monitors::lost_writes::report_of_loss;
 use crate::i18n::text::{self, lookup, translate};
 use crate::present::narration::statement::{capitalize, violation_sentence};
 use crate::run::checker::{Finding, FindingKind, WitnessOperation};
 use crate::run::experiment::Experiment;
+use crate::run::marks::{EventMark, Period};
+use crate::run::monitors::lost_writes::report_of_loss;
 use crate::run::monitors::lost_writes::{ACKED_WRITES_SURVIVE, DURABLE};
 use crate::run::recording::records::ViolationRecord;
 use crate::run::timeline::recovery::MIN_RECOVERY_TIME;
@@ -336,7 +336,11 @@ fn stall(experiment: &Experiment, first: &Operation) -> Option<Account> {
 /// Describes the loss of the value that `operation` wrote or read.
 fn loss(experiment: &Experiment, result: &CheckResult, operation: &Operation) -> Account {
     let mut args = operation.args();
-    let report = operation.call.key().zip(operation.value()).and_then(|(key, value)| report_of_loss(experiment, key, value));
+    let report = operation
+        .call
+        .key()
+        .zip(operation.value())
+        .and_then(|(key, value)| report_of_loss(experiment, key, value));
     // The monitor reports a loss only once no replica has the value. Otherwise, the samples or the final state show it.
     let recorder = &experiment.recorder;
     let interval = experiment.recorder.sample_interval;

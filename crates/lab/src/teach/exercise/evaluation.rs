@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_sim::time::Nanos;
 use netsplit_interpreter::{CrashKind, work_done};
 use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::Scenario;
+use netsplit_sim::time::Nanos;
 use serde::{Deserialize, Serialize};
 
 use super::offsets::find_stale_offset;

@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use netsplit_sim::time::Nanos;
 use netsplit_protocols::parts::narration::{Decision, ReasonKind};
 use netsplit_scenario::{Params, Scenario};
+use netsplit_sim::time::Nanos;
 use serde::{Deserialize, Serialize};
 
 use super::fixes;

@@ -1,8 +1,8 @@
 //! Measures the harm that some faults do, against replays without them.
 
-use netsplit_sim::time::Nanos;
 use netsplit_protocols::parts::narration::ReasonKind;
 use netsplit_scenario::Scenario;
+use netsplit_sim::time::Nanos;
 
 use super::incident::{event_limit, scenario_with};
 use crate::catalog::ids::FaultType;

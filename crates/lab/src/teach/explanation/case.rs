@@ -6,13 +6,12 @@ use netsplit_scenario::design::Objective;
 use netsplit_scenario::{Scenario, Seed};
 use netsplit_sim::history::{Cause, Outcome};
 use netsplit_sim::small;
-use netsplit_sim::time::{Nanos, MILLISECOND, SECOND};
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 use super::assessment::Assessment;
 use super::incident::{event_limit, scenario_with};
 use super::subject::{self, Subject};
 use super::{Explanation, FaultSummary, Question, costs, summary};
-use crate::run::marks::EventMark;
 use crate::batch::search::SearchError;
 use crate::catalog::ids::FaultType;
 use crate::check::grade::Grade;
@@ -20,6 +19,7 @@ use crate::check::promises::{DEFAULT_STEP_BUDGET, check_one};
 use crate::i18n::text::translate;
 use crate::present::harm::{Harm, HarmKind};
 use crate::run::experiment::{Experiment, Options};
+use crate::run::marks::EventMark;
 use crate::run::monitors::DURABLE;
 use crate::run::recording::records::{LogEvent, LogRecord};
 use crate::run::timeline::expanded_scenario;
@@ -239,13 +239,16 @@ impl Case {
             // Faults that lose a write only briefly do not explain a lasting loss.
             _ if self.is_lasting_loss && is_durable(run) => Some(false),
             // An invariant has a result only if it is violated.
-            Subject::Violation { id, since, .. } => grade(run, id).map_or(Some(false), |result| match result
-                .grade
-            {
-                Grade::Undecided => None,
-                Grade::Kept => Some(false),
-                _ => Some(*since == 0 || marks(run, &result).last().is_none_or(|EventMark { time, .. }| time >= since)),
-            }),
+            Subject::Violation { id, since, .. } => {
+                grade(run, id).map_or(Some(false), |result| match result.grade {
+                    Grade::Undecided => None,
+                    Grade::Kept => Some(false),
+                    _ => Some(
+                        *since == 0
+                            || marks(run, &result).last().is_none_or(|EventMark { time, .. }| time >= since),
+                    ),
+                })
+            }
             // A client that waits for each reply sends other requests in a changed run, so any failure counts.
             Subject::Request(request) => {
                 let is_failure = |record: &LogRecord| {

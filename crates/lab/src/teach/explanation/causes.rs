@@ -136,10 +136,8 @@ impl CauseSearch {
         // A fault that is still active on a node of the explanation plays a part in it, whatever other seeds do.
         let nodes = chain::nodes_involved(case);
         let mut active = case.run.faults();
-        active.retain(|fault| {
-            fault.to >= case.start()
-                && fault.nodes.iter().any(|node| nodes.contains(node))
-        });
+        active
+            .retain(|fault| fault.to >= case.start() && fault.nodes.iter().any(|node| nodes.contains(node)));
         for index in self.needed.clone() {
             let without = self.scenario_with(case, &|other| other != index && self.needed.contains(&other));
             if self.needed.len() > 1

@@ -121,7 +121,10 @@ fn rows(assessment: &Assessment, figures: &Figures) -> Vec<Row> {
         rows.push(Row::time(TIME_STUCK, work.stuck.total, 2).always_shown());
         rows.push(match work.state {
             Progress::Finished => Row::time(FINISHED_AT, work.since, 3).always_shown(),
-            _ => Row { value: f64::INFINITY, ..Row::new(FINISHED_AT, 0, translate("report-cost-unfinished", &[])) },
+            _ => Row {
+                value: f64::INFINITY,
+                ..Row::new(FINISHED_AT, 0, translate("report-cost-unfinished", &[]))
+            },
         });
     } else if let Some(outage) = outage {
         let label = outage.translate("report-cost-outage", &[]);

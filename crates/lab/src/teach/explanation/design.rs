@@ -1,7 +1,7 @@
 //! Describes a request in a design from its spans, which know more than the messages do.
 
-use netsplit_sim::time::Nanos;
 use netsplit_scenario::catalogue::ParamDecl;
+use netsplit_sim::time::Nanos;
 
 use crate::catalog::design::designs;
 use crate::i18n::text::translate;

@@ -15,11 +15,11 @@ use netsplit_sim::view::{Arg, Text};
 
 use super::fixes::owner;
 use super::observed::{Episode, Observed, Window};
-use crate::run::marks::Period;
 use crate::present::narration::common::is_fallback;
 use crate::present::narration::reasons::{RunReason, current_reasons, explains, risk_behind};
 use crate::present::narration::statement::render_reason;
 use crate::run::experiment::Experiment;
+use crate::run::marks::Period;
 use crate::run::timeline::entry::Origin;
 use crate::run::trace::total_events;
 use crate::run::twins::{forget_missing_twins, has_twins};

@@ -4,11 +4,11 @@
 //! triggers the next batch and a message resets a timer. So each attempt follows a kind of message only once per link,
 //! and the only timers that count are the client's.
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::core::Core;
 use netsplit_sim::history::{Observation, ObservationKind};
 use netsplit_sim::small::{self, Map};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::trace::Kind;
 
 use crate::run::experiment::Experiment;

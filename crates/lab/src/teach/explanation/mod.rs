@@ -32,16 +32,16 @@ mod request;
 mod subject;
 mod summary;
 
-use netsplit_sim::time::Nanos;
 use netsplit_protocols::parts::narration::ReasonKind;
 use netsplit_scenario::Scenario;
+use netsplit_sim::time::Nanos;
 use serde::{Deserialize, Serialize};
 
-use crate::run::marks::Period;
 use crate::batch::search::SearchError;
 use crate::present::narration::reasons::{RunReason, current_reasons};
 use crate::present::narration::statement::render_reason;
 use crate::run::experiment::Experiment;
+use crate::run::marks::Period;
 use answer::SettingChange;
 pub use answer::{Cost, Ending, Explanation, FaultSummary, Phase, Step, StepKind, WhatIf};
 pub(super) use assessment::disturbances;

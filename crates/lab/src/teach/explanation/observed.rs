@@ -4,7 +4,7 @@
 
 use netsplit_protocols::parts::narration::ReasonKind;
 use netsplit_scenario::Scenario;
-use netsplit_sim::time::{Nanos, MILLISECOND};
+use netsplit_sim::time::{MILLISECOND, Nanos};
 
 use crate::present::narration::reasons::{RunReason, current_reasons, decision_in, is_wait};
 use crate::run::experiment::{Experiment, Options};

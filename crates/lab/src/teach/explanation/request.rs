@@ -4,20 +4,20 @@
 //! is one that a server passes on to another.
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::NodeId;
 use netsplit_sim::core::Core;
 use netsplit_sim::declare::{Role, Shape};
 use netsplit_sim::history::{Cause, Function, ObservationKind, Operation, Outcome};
 use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::trace::Kind;
 
 use super::design::{self, SpanStep};
 use super::journey::{Fate, Hop, Journey, obstacle};
-use crate::run::marks::Period;
 use crate::i18n::labels;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
+use crate::run::marks::Period;
 use crate::run::numbering::{message_kinds, message_label};
 use crate::run::recording::records::to_checker_cause;
 use crate::run::time_travel::replay::Replay;
@@ -170,9 +170,8 @@ impl FailedRequest {
     /// Removes periodic messages, and the client's messages that are not attempts. Each kind stays if the client would
     /// be left without any message.
     fn drop_unrelated_hops(&self, run: &Experiment, hops: &mut Vec<Hop>) {
-        let is_heartbeat = |hop: &Hop| {
-            message_kinds(run).get(usize::from(hop.kind)).is_some_and(|it| it.kind.is_heartbeat)
-        };
+        let is_heartbeat =
+            |hop: &Hop| message_kinds(run).get(usize::from(hop.kind)).is_some_and(|it| it.kind.is_heartbeat);
         // If the client is a failure detector, its periodic pings are the requests.
         if hops.iter().any(|hop| hop.from == self.client && !is_heartbeat(hop)) {
             hops.retain(|hop| !is_heartbeat(hop));

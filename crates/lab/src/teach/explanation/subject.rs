@@ -1,20 +1,20 @@
 //! Finds the violation, the failed request or the fault that a question is about, and assesses its harm.
 
 use netsplit_scenario::design::Objective;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
+use netsplit_sim::time::Nanos;
 
 use super::Question;
 use super::assessment::{Assessment, disturbances};
 use super::case::{SAME_TIME, numbered_faults};
 use super::request::FailedRequest;
-use crate::run::marks::EventMark;
 use crate::batch::search::{SearchError, check_known};
 use crate::check::consistency::LINEARIZABLE;
 use crate::check::grade::Grade;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, violations};
 use crate::present::harm::{Harm, HarmKind, Request, is_about_data};
 use crate::run::experiment::Experiment;
+use crate::run::marks::EventMark;
 use crate::run::timeline::entry::Origin;
 use crate::run::timeline::faults::FaultBlock;
 use crate::teach::counterexample::faults::effective_origins;

@@ -1,7 +1,7 @@
 //! Sums up an assessment: its headline, and how things ended.
 
-use netsplit_sim::time::Nanos;
 use netsplit_protocols::parts::narration::ReasonKind;
+use netsplit_sim::time::Nanos;
 
 use super::assessment::{Assessment, disturbances};
 use super::case::{SAME_TIME, numbered_faults};

@@ -7,10 +7,10 @@ use serde_json::json;
 use super::block::Block;
 use super::controls::Control;
 use super::numbers;
-use crate::i18n::labeled::Labeled;
 use crate::catalog::declarations::catalog;
 use crate::catalog::import::to_yaml;
 use crate::catalog::redaction::shared_document;
+use crate::i18n::labeled::Labeled;
 use crate::present::titles::fault_descriptions;
 use crate::run::experiment::Experiment;
 
@@ -47,7 +47,9 @@ impl Export {
     pub fn numbers(&self) -> Vec<Labeled<Number>> {
         let offer = |id: &str| {
             let number = Number { of: id.to_owned(), ..Number::default() };
-            numbers::read(&self.run, &number, "").ok().map(|reading| Labeled { value: number, label: reading.label })
+            numbers::read(&self.run, &number, "")
+                .ok()
+                .map(|reading| Labeled { value: number, label: reading.label })
         };
         numbers::ids(&self.run).filter_map(offer).collect()
     }

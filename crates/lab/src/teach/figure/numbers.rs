@@ -40,14 +40,39 @@ struct Common {
 const COMMON: [Common; 10] = [
     Common { id: "answered", label: "figure-answered", quantity: Quantity::Count, value: answered },
     Common { id: "failed", label: "figure-failed", quantity: Quantity::Harm, value: failed },
-    Common { id: LOST_WRITES_SERIES, label: "figure-lost-writes", quantity: Quantity::Harm, value: lost_writes },
+    Common {
+        id: LOST_WRITES_SERIES,
+        label: "figure-lost-writes",
+        quantity: Quantity::Harm,
+        value: lost_writes,
+    },
     Common { id: "stale_reads", label: "figure-stale-reads", quantity: Quantity::Harm, value: stale_reads },
     Common { id: "ok", label: "figure-ok", quantity: Quantity::Count, value: success_rate },
-    Common { id: "p50", label: "figure-p50", quantity: Quantity::Milliseconds, value: |run| run.last_second().p50 },
-    Common { id: "p99", label: "figure-p99", quantity: Quantity::Milliseconds, value: |run| run.last_second().p99 },
+    Common {
+        id: "p50",
+        label: "figure-p50",
+        quantity: Quantity::Milliseconds,
+        value: |run| run.last_second().p50,
+    },
+    Common {
+        id: "p99",
+        label: "figure-p99",
+        quantity: Quantity::Milliseconds,
+        value: |run| run.last_second().p99,
+    },
     Common { id: "mean", label: "figure-mean", quantity: Quantity::Milliseconds, value: mean_latency },
-    Common { id: "largest_share", label: "figure-largest-share", quantity: Quantity::Share, value: largest_key_share },
-    Common { id: "busiest_share", label: "figure-busiest-share", quantity: Quantity::Share, value: largest_request_share },
+    Common {
+        id: "largest_share",
+        label: "figure-largest-share",
+        quantity: Quantity::Share,
+        value: largest_key_share,
+    },
+    Common {
+        id: "busiest_share",
+        label: "figure-busiest-share",
+        quantity: Quantity::Share,
+        value: largest_request_share,
+    },
 ];
 
 fn answered(run: &Experiment) -> Option<f64> {
@@ -105,8 +130,9 @@ pub(super) fn ids(run: &Experiment) -> impl Iterator<Item = &'static str> {
         || run.simulation.discarded_writes().is_some()
         || own.clone().any(|id| id == DROPPED_WRITES_SERIES);
     let has_shares = !request_counts(run).is_empty();
-    let applies =
-        move |it: &&Common| (can_lose || it.id != LOST_WRITES_SERIES) && (has_shares || it.quantity != Quantity::Share);
+    let applies = move |it: &&Common| {
+        (can_lose || it.id != LOST_WRITES_SERIES) && (has_shares || it.quantity != Quantity::Share)
+    };
     let common = COMMON.iter().filter(applies).map(|it| it.id);
     common.chain(own.filter(|id| COMMON.iter().all(|it| it.id != *id)))
 }
@@ -138,7 +164,12 @@ pub(super) fn read(run: &Experiment, number: &Number, path: &str) -> Result<Read
     let common = COMMON.iter().find(|it| it.id == number.of && applies(it));
     let (label, unit, is_share, value) = if let Some(common) = common {
         let unit = if common.quantity == Quantity::Milliseconds { "ms" } else { "" };
-(translate(common.label, &[]), unit.to_owned(), common.quantity == Quantity::Share, (common.value)(run))
+        (
+            translate(common.label, &[]),
+            unit.to_owned(),
+            common.quantity == Quantity::Share,
+            (common.value)(run),
+        )
     } else if let Some(index) = algorithm.series.iter().position(|series| series.id == number.of) {
         let series = &algorithm.series[index];
         let unit = labels::series_unit(algorithm, series) + if series.is_counter { "/s" } else { "" };

@@ -2,9 +2,9 @@
 
 use netsplit_checker::{Call, Event};
 use netsplit_protocols::parts::names;
-use netsplit_sim::time::Nanos;
-use netsplit_sim::network::DirectedLink;
 use netsplit_sim::declare::{MessageKind, Role, Shape};
+use netsplit_sim::network::DirectedLink;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::trace::Kind;
 use netsplit_stage::InFlight;
 
@@ -42,7 +42,11 @@ impl Parcels {
 
     /// Returns the messages on screen, each with its progress and whether it is lost. A message that does not get through
     /// takes `delay` to show that.
-    fn visible(&mut self, run: &Experiment, delay: Nanos) -> impl Iterator<Item = (&MessageFrame, f64, bool)> {
+    fn visible(
+        &mut self,
+        run: &Experiment,
+        delay: Nanos,
+    ) -> impl Iterator<Item = (&MessageFrame, f64, bool)> {
         update_frame(run, &mut self.frame, FrameUpdate { messages_only: true, message_ids: false });
         let now = run.now();
         let hidden = &self.hidden;

@@ -5,7 +5,7 @@ use netsplit_scenario::catalogue::NodeUse;
 use netsplit_scenario::figure::{CHART, DIAGRAM, Figure, MESSAGES};
 use netsplit_scenario::{Mode, Problems, Scenario};
 use netsplit_sim::fault::FaultType;
-use netsplit_sim::time::{Nanos, MILLISECOND, SECOND};
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 use super::block::describe;
 use super::caption::{Line, LiveCaption};

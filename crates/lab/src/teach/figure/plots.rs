@@ -10,7 +10,7 @@ use netsplit_stage::{Align, Color, Rect, bold, point, rect};
 use super::player::Player;
 use crate::catalog::defaults::hues_are_shards;
 use crate::i18n::numbers::{format_duration, format_number};
-use crate::present::charts::{ChartLine, Chart};
+use crate::present::charts::{Chart, ChartLine};
 use crate::present::spacetime::drawing::{AXIS_INTERVALS, Emphasis, Plot};
 use crate::present::spacetime::{MessageArrow, space_time};
 use crate::run::experiment::Experiment;
@@ -75,8 +75,13 @@ pub(super) fn draw_chart(
         at.x += needed;
     }
 
-    *highest =
-        chart.lines.iter().flat_map(|ChartLine { values, .. }| values).flatten().copied().fold(highest.max(1.0), f64::max);
+    *highest = chart
+        .lines
+        .iter()
+        .flat_map(|ChartLine { values, .. }| values)
+        .flatten()
+        .copied()
+        .fold(highest.max(1.0), f64::max);
     let ticks = linear_ticks(0.0, *highest, 4);
     let end = run.duration() as f64;
     let area = rect(48.0, at.y + 16.0, width - 66.0, height - at.y - 40.0);

@@ -2,8 +2,8 @@
 
 use netsplit_scenario::figure::Figure;
 use netsplit_scenario::{Action, Duration, Fault, Problem, ProblemMessage, Problems, Scenario, Target};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::fault::FaultType;
+use netsplit_sim::time::Nanos;
 
 use super::controls::Control;
 use crate::catalog::declarations::{capabilities_of, catalog};

@@ -2,7 +2,7 @@
 
 use netsplit_stage::drawing::{Drawing, Paragraph};
 use netsplit_stage::svg::escape;
-use netsplit_stage::{Size, Align, Color, bold, point, rect, regular};
+use netsplit_stage::{Align, Color, Size, bold, point, rect, regular};
 
 use super::canvas::Canvas;
 use super::player::Player;

@@ -4,10 +4,10 @@ use netsplit_scenario::catalogue::{NodeUse, TargetKind};
 use netsplit_scenario::lesson::{Lesson, Solution};
 use netsplit_scenario::{Action, Duration, Fault, LinkName, Scenario, Target};
 
-use crate::teach::lesson::solve::SolvedRun;
 use crate::catalog::declarations::catalog;
 use crate::catalog::ids::FaultType;
 use crate::run::experiment::Experiment;
+use crate::teach::lesson::solve::SolvedRun;
 use crate::teach::lesson::{Tools, learner_edits, scenario_at_step, solve, tools};
 
 /// A use of one tool with its default amounts, at the start of a step.

@@ -1,10 +1,10 @@
 //! A learner's work in a lesson: the first answer to each question, and the run that reached each goal.
 
-use netsplit_sim::time::Nanos;
 use netsplit_scenario::lesson::{Lesson, Step};
 use netsplit_scenario::link::{encode_json, extract_json};
 use netsplit_scenario::record::{FieldVisitor, Record};
 use netsplit_scenario::{Scenario, from_value, json, to_value};
+use netsplit_sim::time::Nanos;
 
 use crate::catalog::redaction::redact;
 use crate::teach::lesson::{SavedRun, rules_hash};

@@ -3,14 +3,14 @@
 //! The attempt comes from a student, so its claims about goals, faults and times are ignored. Messages are in
 //! English, because only the command line shows them.
 
-use netsplit_sim::time::Nanos;
 use netsplit_scenario::lesson::{Goal, Lesson, Solution};
 use netsplit_scenario::{Cursor, Duration, Scenario};
+use netsplit_sim::time::Nanos;
 
-use crate::teach::lesson::solve::SolvedRun;
 use crate::catalog::declarations::catalog;
 use crate::run::experiment::Experiment;
 use crate::teach::lesson::identity::released_document;
+use crate::teach::lesson::solve::SolvedRun;
 use crate::teach::lesson::{
     Attempt, SavedRun, StepRecord, earliest_goal_time, learner_edits, opening_scenario, opening_step, solve,
     tools,
@@ -102,7 +102,8 @@ fn check_continued_run(
     start: &Scenario,
 ) -> Result<(), String> {
     let earlier_steps = opening_index..index;
-    let earlier_tools: Vec<&str> = earlier_steps.clone().flat_map(|step| tools(lesson, step).unlocked).collect();
+    let earlier_tools: Vec<&str> =
+        earlier_steps.clone().flat_map(|step| tools(lesson, step).unlocked).collect();
     let fault_limit = lesson.steps[earlier_steps.clone()]
         .iter()
         .try_fold(0, |sum: u32, step| Some(sum.saturating_add(step.goal.as_ref()?.faults?)));
@@ -143,7 +144,9 @@ fn check_rules(before: &Scenario, after: &Scenario, tools: &[&str], goal: &Goal)
 fn goal_time(mut run: Scenario, from: Cursor, goal: &Goal) -> Result<Option<Nanos>, String> {
     run.view.cursor = Some(from);
     let outcome = solve(open(&run)?, goal, &Solution::default());
-    outcome.map(|SolvedRun { goal_met_at: time, .. }| time).map_err(|_| "the goal does not apply to this run".to_owned())
+    outcome
+        .map(|SolvedRun { goal_met_at: time, .. }| time)
+        .map_err(|_| "the goal does not apply to this run".to_owned())
 }
 
 fn open(run: &Scenario) -> Result<Experiment, String> {

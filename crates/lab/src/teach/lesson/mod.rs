@@ -32,7 +32,7 @@ use serde_json::{Map, Value};
 
 pub use crate::run::breakpoints::goal::increasing_metric;
 pub use alternatives::alternative_solutions;
-pub use attempt::{FirstTryScore, Attempt, StepRecord};
+pub use attempt::{Attempt, FirstTryScore, StepRecord};
 pub use conditions::absolute_conditions;
 pub use edits::{LearnerEdits, learner_edits};
 pub use grade::{StepGrade, grade};

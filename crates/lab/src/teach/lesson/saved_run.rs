@@ -1,9 +1,9 @@
 //! Saves a learner's run compactly, as its differences from the run that the lesson opened.
 
-use netsplit_sim::time::Nanos;
 use netsplit_scenario::lesson::{Goal, RUN_FIELDS, Solution, step_document};
 use netsplit_scenario::record::{FieldVisitor, Record};
 use netsplit_scenario::{Cursor, Fault, Params, Scenario, to_value, validate};
+use netsplit_sim::time::Nanos;
 use serde_json::Value;
 
 use crate::catalog::declarations::catalog;

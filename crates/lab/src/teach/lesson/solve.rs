@@ -3,8 +3,8 @@
 use netsplit_scenario::document::View;
 use netsplit_scenario::lesson::{Goal, Lesson, Solution};
 use netsplit_scenario::{Action, Fault, Problem, Problems, Scenario};
-use netsplit_sim::time::Nanos;
 use netsplit_sim::small;
+use netsplit_sim::time::Nanos;
 
 use crate::run::breakpoints::set_goal;
 use crate::run::experiment::Experiment;
@@ -30,11 +30,7 @@ pub struct SolvedRun {
 ///
 /// # Errors
 /// Fails if part of the solution is invalid, or if the goal names something that the system does not have.
-pub fn solve(
-    mut experiment: Experiment,
-    goal: &Goal,
-    solution: &Solution,
-) -> Result<SolvedRun, Problems> {
+pub fn solve(mut experiment: Experiment, goal: &Goal, solution: &Solution) -> Result<SolvedRun, Problems> {
     let start = experiment.now();
     if let Some(system) = &solution.system {
         let mut scenario = Scenario { view: View::default(), ..experiment.document().clone() };
@@ -96,7 +92,11 @@ pub fn scenario_at_step(document: &Scenario, lesson: &Lesson, step_index: usize)
     let mut experiment = Experiment::open(&scenario).ok()?;
     experiment.seek_to_opening();
     for goal in lesson.steps.get(opening_index..step_index)?.iter().filter_map(|step| step.goal.as_ref()) {
-        let Ok(SolvedRun { experiment: solved, goal_met_at: Some(_) }) = solve(experiment, goal, &goal.solution) else { return None };
+        let Ok(SolvedRun { experiment: solved, goal_met_at: Some(_) }) =
+            solve(experiment, goal, &goal.solution)
+        else {
+            return None;
+        };
         experiment = solved;
     }
     Some(experiment.scenario())

@@ -1,8 +1,8 @@
 //! Checks a lesson for its author: each solution must reach its goal within the rules, and must be necessary.
 
-use netsplit_sim::time::Nanos;
 use netsplit_scenario::lesson::{Lesson, Solution};
 use netsplit_scenario::{Problems, Scenario, json, to_value};
+use netsplit_sim::time::Nanos;
 
 use super::increasing_metric;
 use crate::catalog::ids::StringId;

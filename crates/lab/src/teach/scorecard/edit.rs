@@ -160,7 +160,10 @@ impl Scorecard {
         };
         let kinds =
             catalog().faults.iter().filter(|kind| kind.has_duration && kind.target != TargetKind::Message);
-        let any_fault = ColumnGroup { name: translate("scorecard-any-fault", &[]), columns: kinds.map(of_kind).collect() };
+        let any_fault = ColumnGroup {
+            name: translate("scorecard-any-fault", &[]),
+            columns: kinds.map(of_kind).collect(),
+        };
         built_in::IDS.iter().filter_map(of_pattern).chain([any_fault]).collect()
     }
 

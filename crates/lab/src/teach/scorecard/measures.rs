@@ -5,17 +5,17 @@
 
 use netsplit_protocols::parts::narration::Cost;
 use netsplit_scenario::{Fault, Scenario};
-use netsplit_sim::view::RequestCount;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::view::RequestCount;
 use serde::{Deserialize, Serialize};
 
-use crate::run::marks::Period;
 use crate::catalog::ids::StringId as _;
 use crate::check::consistency::LINEARIZABLE;
 use crate::present::harm::outage::longest_gap;
 use crate::present::harm::{Convergence, Experience, Harm, HarmKind, Operations, Standard};
 use crate::run::checker::FindingKind;
+use crate::run::marks::Period;
 use crate::run::roles::request_counts;
 use crate::run::timeline::faults::names_mut;
 use crate::run::timeline::leader::leader_count;
@@ -55,7 +55,8 @@ impl Trial {
 
         let mut experience = Experience::open(scenario, MAX_EVENTS)?;
         experience.advance(period.from.saturating_sub(1))?;
-        let before: Map<u32, u64> = request_counts(&experience.run).iter().map(|count| (count.node, count.requests)).collect();
+        let before: Map<u32, u64> =
+            request_counts(&experience.run).iter().map(|count| (count.node, count.requests)).collect();
         let count = |it: &Experience| leader_count(it.run.simulation.as_ref(), it.run.instance().algorithm());
         let mut leaders = [experience.run.leader(), None];
         let mut leadership = count(&experience).map(|_| [0, 0]);

@@ -38,7 +38,7 @@ use crate::i18n::text::translate;
 pub use crate::present::export::document::Tone;
 use crate::teach::figure::{Block, Mistake};
 pub use built_in::IDS as BUILT_IN_IDS;
-pub use edit::{ColumnGroup, Change, List};
+pub use edit::{Change, ColumnGroup, List};
 pub use export::Format;
 use plan::Plan;
 pub use reason::reason;

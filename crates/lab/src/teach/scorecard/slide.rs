@@ -1,7 +1,7 @@
 //! Draws a [`Table`] as a slide.
 
 use netsplit_stage::drawing::{Drawing, Paragraph};
-use netsplit_stage::{Size, Color, Rect, bold, point, rect, regular};
+use netsplit_stage::{Color, Rect, Size, bold, point, rect, regular};
 
 use super::export::mark;
 use super::{Heading, Table};

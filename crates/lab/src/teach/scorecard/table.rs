@@ -1,8 +1,8 @@
 //! [`Table`]: a scorecard and its outcomes in the active language, as every frontend and export shows them.
 
-use netsplit_sim::time::Nanos;
 use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_scenario::{Compare, Cursor, Duration, Mode, Scenario, Seed, json, to_value};
+use netsplit_sim::time::Nanos;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 

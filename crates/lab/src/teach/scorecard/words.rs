@@ -1,7 +1,7 @@
 //! Puts the [`Measures`] of a run into the few words that fit into a cell.
 
-use netsplit_sim::time::Nanos;
 use netsplit_protocols::registry::{Algorithm, Invariant};
+use netsplit_sim::time::Nanos;
 
 use super::measures::{Measures, Share};
 use crate::check::consistency::LINEARIZABLE;

@@ -1,7 +1,7 @@
 //! Finds the time at which the goal of a lesson step is met.
 
-use netsplit_sim::time::Nanos;
 use netsplit_scenario::BreakpointSpec;
+use netsplit_sim::time::Nanos;
 
 use crate::run::breakpoints::set_goal;
 use crate::run::experiment::Experiment;

@@ -1,8 +1,8 @@
 //! Scans the event log for *highlights*: events that deserve slow motion, such as faults, elections and
 //! violations.
 
-use netsplit_sim::time::Nanos;
 use netsplit_scenario::Target;
+use netsplit_sim::time::Nanos;
 
 use crate::catalog::declarations::capabilities_of;
 use crate::i18n::text::{self, translate};

@@ -20,13 +20,13 @@ use netsplit_scenario::{BreakpointSpec, Problems, Scenario};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::{NodeId, small};
 
-use crate::run::marks::EventMark;
 use crate::catalog::declarations::capabilities_of;
 use crate::catalog::defaults::step_interval;
 use crate::check::client_impact::{ClientImpact, client_impact, is_answered_at, outages};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::bookmark::default_opening_time;
+use crate::run::marks::EventMark;
 use goal::GoalWatch;
 use highlights::{Highlight, HighlightCollector};
 use moments::MomentSearch;
@@ -35,7 +35,7 @@ use planner::{FoundMoment, PlanInput};
 pub use moments::MomentTime;
 pub use planner::opening_time;
 pub use playback::{PlaybackPlan, Segment};
-pub use stills::{StageSize, STAGE_SIZES, Still, representative_still, stills};
+pub use stills::{STAGE_SIZES, StageSize, Still, representative_still, stills};
 pub use thumbnail::{thumbnail_still, thumbnail_symbol};
 
 /// The lower limit on [`typical_message_delay`]. Playback speeds are proportional to that delay.
@@ -129,7 +129,9 @@ impl Lookahead {
 
     /// How far the hidden run has got. Returns `None` once the plan is final.
     pub fn reached(&self) -> Option<Reached> {
-        self.experiment.as_ref().map(|experiment| Reached { time: experiment.now(), events: experiment.events() })
+        self.experiment
+            .as_ref()
+            .map(|experiment| Reached { time: experiment.now(), events: experiment.events() })
     }
 
     /// The time of each of the scenario's moments, as far as it is known.

@@ -15,9 +15,9 @@ use std::ops::Range;
 
 use netsplit_sim::small;
 
-use crate::run::marks::Period;
 use crate::i18n::text::translate;
 use crate::run::experiment::bookmark::OPENING_LEAD;
+use crate::run::marks::Period;
 use crate::teach::story::goal::GoalTiming;
 use crate::teach::story::highlights::Highlight;
 use crate::teach::story::playback::{PlaybackPlan, Segment};

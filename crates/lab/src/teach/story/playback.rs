@@ -8,8 +8,8 @@
 //! then ds/dx = k. A plan therefore stores the speed as a piecewise linear function of simulated time, whose
 //! slope is at most 1 / `EASE_SECONDS`.
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::math;
+use netsplit_sim::time::Nanos;
 use serde::Serialize;
 
 /// The minimum viewing time in which the speed may rise or fall by a factor of e.

@@ -1,8 +1,8 @@
 //! The picture at each moment of a story, and the checks that it has to pass.
 
-use netsplit_sim::time::Nanos;
 use netsplit_scenario::{Moment, Problems, Scenario};
-use netsplit_stage::{Size, Figure, InFlight, Options, Picture, Snapshot, Spotlight};
+use netsplit_sim::time::Nanos;
+use netsplit_stage::{Figure, InFlight, Options, Picture, Size, Snapshot, Spotlight};
 
 use super::moments::MomentSearch;
 use crate::present::export::poster;

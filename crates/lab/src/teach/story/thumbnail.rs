@@ -5,12 +5,12 @@ use netsplit_scenario::{Problems, Scenario};
 use netsplit_stage::svg::escape;
 
 use super::stills::{Still, representative_run};
-use crate::teach::lesson::SolvedRun;
 use crate::i18n::text::{invariant_name, translate};
 use crate::present::design::outline;
 use crate::present::export::card;
 use crate::present::narration::{self, CaptionKind};
 use crate::run::experiment::Experiment;
+use crate::teach::lesson::SolvedRun;
 use crate::teach::lesson::{from_scenario, scenario_at_step, solve};
 
 /// The number of times that the search for a violation stops to check, and the checker's budget for each.

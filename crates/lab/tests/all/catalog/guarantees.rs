@@ -5,7 +5,10 @@ use netsplit_lab::catalog::guarantees::*;
 
 fn settings(pattern: &str, algorithm: &str, id: &str) -> Vec<String> {
     let join = |guarantee: &Guarantee| {
-        let settings = guarantee.settings.iter().map(|SettingCondition { param, condition }| format!("{param}{condition}"));
+        let settings = guarantee
+            .settings
+            .iter()
+            .map(|SettingCondition { param, condition }| format!("{param}{condition}"));
         settings.collect::<Vec<_>>().join(", ")
     };
     guarantees(pattern, algorithm).iter().filter(|guarantee| guarantee.id == id).map(join).collect()

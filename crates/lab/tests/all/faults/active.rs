@@ -24,7 +24,10 @@ fn assert_agreement(experiment: &Experiment, name: &str) {
     let is_listed = |kind: &str| active.iter().any(|block| block.kind == kind);
     let is_comparable = |kind: &str| no_ops.iter().all(|block| block.kind != kind);
     for kind in BADGES.into_iter().filter(|kind| is_comparable(kind)) {
-        let is_shown = frame.nodes.iter().any(|node| node.badges.iter().any(|BadgeFrame { kind: badge, .. }| badge == kind));
+        let is_shown = frame
+            .nodes
+            .iter()
+            .any(|node| node.badges.iter().any(|BadgeFrame { kind: badge, .. }| badge == kind));
         assert_eq!(is_listed(kind), is_shown, "{kind} in {context}");
     }
     assert_eq!(is_listed("partition"), !frame.partitions.is_empty(), "{context}");

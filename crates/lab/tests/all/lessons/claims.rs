@@ -2,7 +2,7 @@
 
 use netsplit_lab::gallery;
 use netsplit_lab::scenario::from_value;
-use netsplit_lab::teach::lesson::{SolvedRun, Solution, solve};
+use netsplit_lab::teach::lesson::{Solution, SolvedRun, solve};
 use serde_json::{Value, json};
 
 use super::proof_of_work::double_spend_chance;
@@ -166,7 +166,8 @@ fn claims_in_the_lessons_hold() {
         let mut goal = lesson.steps[step - 1].goal.clone().expect("a goal");
         goal.when = from_value(&when).expect("conditions");
         let experiment = open_step(document, lesson, step - 1);
-        let SolvedRun { goal_met_at: reached, .. } = solve(experiment, &goal, &goal.solution).expect("the edits are valid");
+        let SolvedRun { goal_met_at: reached, .. } =
+            solve(experiment, &goal, &goal.solution).expect("the edits are valid");
         assert!(reached.is_some(), "{id} {step}");
     }
 }

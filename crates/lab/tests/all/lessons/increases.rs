@@ -1,9 +1,9 @@
 //! Goals that count from the start of their step.
 
-use netsplit_sim::time::Nanos;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::read;
 use netsplit_lab::teach::lesson::{built_in, from_scenario, rules_hash, step_warnings, validate_lesson};
+use netsplit_sim::time::Nanos;
 use serde_json::json;
 
 /// Returns how long it takes to get `metric` above 10 in a step that starts at 5 s, and the step's warnings.

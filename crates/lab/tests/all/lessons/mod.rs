@@ -18,7 +18,7 @@ use std::ops::RangeInclusive;
 
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{Scenario, from_value, read, to_value};
-use netsplit_lab::teach::lesson::{SolvedRun, self, Goal, Lesson, Solution, scenario_at_step, solve};
+use netsplit_lab::teach::lesson::{self, Goal, Lesson, Solution, SolvedRun, scenario_at_step, solve};
 use netsplit_lab::{Experiment, gallery};
 use netsplit_testkit::results;
 use serde_json::{Value, json};
@@ -90,7 +90,8 @@ fn try_step(document: &Scenario, lesson: &Lesson, step: usize, attempt: &Value) 
     let experiment = open_step(document, lesson, step);
     let initial = experiment.document().clone();
     let attempt: Solution = from_value(attempt).expect("a valid attempt");
-    let SolvedRun { experiment, goal_met_at: reached } = solve(experiment, goal, &attempt).expect("the edits are valid");
+    let SolvedRun { experiment, goal_met_at: reached } =
+        solve(experiment, goal, &attempt).expect("the edits are valid");
     let edits = lesson::learner_edits(&initial, experiment.document());
     assert!(edits != lesson::LearnerEdits::default(), "nothing was done: {attempt:?}");
     (reached.is_some(), edits.rule_violation(&lesson::tools(lesson, step).unlocked, goal))

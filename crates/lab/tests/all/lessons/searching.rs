@@ -1,8 +1,8 @@
 //! The lesson on testing describes what the search and the shrinker really find.
 
-use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::batch::search::{Query, Search, Violation, goals, shrink};
 use netsplit_lab::check::promises::{DEFAULT_STEP_BUDGET, check_one};
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::counterexample::explain;
 use netsplit_lab::teach::lesson::scenario_at_step;

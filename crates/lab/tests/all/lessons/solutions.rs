@@ -2,7 +2,7 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::scenario::{Scenario, from_value};
-use netsplit_lab::teach::lesson::{SolvedRun, Solution, solve, validate_lesson};
+use netsplit_lab::teach::lesson::{Solution, SolvedRun, solve, validate_lesson};
 use netsplit_lab::teach::story::Lookahead;
 use netsplit_testkit::sample;
 use serde_json::json;

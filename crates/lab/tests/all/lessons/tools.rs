@@ -2,7 +2,7 @@
 
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::read;
-use netsplit_lab::teach::lesson::{Tools, self, alternative_solutions, tools};
+use netsplit_lab::teach::lesson::{self, Tools, alternative_solutions, tools};
 use serde_json::{Value, json};
 
 use super::load;

@@ -7,9 +7,9 @@
 mod picture;
 mod run;
 
-use netsplit_sim::time::Nanos;
 use netsplit_lab::i18n::nodes;
 use netsplit_lab::scenario::Scenario;
+use netsplit_sim::time::Nanos;
 use serde::Serialize;
 use serde_json::{Value, json};
 

@@ -11,7 +11,7 @@ mod run;
 use std::cell::RefCell;
 
 use netsplit_lab::scenario::Scenario;
-use netsplit_sim::time::{Nanos, MILLISECOND, SECOND};
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use serde_json::{Value, json};
 
 use self::changes::{ATTACKS, Change, SAFE_CHANGES};

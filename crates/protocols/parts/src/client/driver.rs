@@ -18,18 +18,18 @@ use std::convert::Infallible;
 use std::sync::Arc;
 
 use netsplit_sim::NodeId;
-use netsplit_sim::history::{OutcomeCounts, Cause, Function, Operation, Outcome};
+use netsplit_sim::history::{Cause, Function, Operation, Outcome, OutcomeCounts};
 use netsplit_sim::node::{Action, Context};
 use netsplit_sim::small::{Map, Window};
 use netsplit_sim::time::{MICROSECOND, Nanos};
 use netsplit_sim::view::Text;
 
+pub use self::label::{OpenOperation, ScheduleBacklog};
 use super::config::{ClientConfig, Route};
 use super::generator::{self, Source};
 use super::readers::Readers;
 use super::{ASKING, Answer, ClientMessage, Reply, Request};
-pub use self::label::{OpenOperation, ScheduleBacklog};
-use crate::deadlines::{ExpiredAttempt, Deadlines};
+use crate::deadlines::{Deadlines, ExpiredAttempt};
 use crate::workload::Arrivals;
 use routing::Redirect;
 use slot_map::SlotMap;
@@ -474,7 +474,10 @@ impl Client {
         if self.config.sends_cancel
             && let Some(pending) = self.pending.get(number)
         {
-            ctx.send(pending.target, ClientMessage::Cancel { client: ctx.me(), number, attempt: pending.attempt });
+            ctx.send(
+                pending.target,
+                ClientMessage::Cancel { client: ctx.me(), number, attempt: pending.attempt },
+            );
         }
     }
 

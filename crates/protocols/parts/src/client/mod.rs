@@ -17,7 +17,7 @@ mod readers;
 
 pub use arguments::UNIQUE_ELEMENT;
 pub use config::{ClientConfig, Route};
-pub use driver::{OpenOperation, ScheduleBacklog, Client, ClientCtx, ClientTimer};
+pub use driver::{Client, ClientCtx, ClientTimer, OpenOperation, ScheduleBacklog};
 pub use generator::is_manual;
 pub(crate) use generator::{FIRST_MANUAL_SERIES, split_operation_number};
 pub use readers::{NearestServers, Readers};
@@ -29,7 +29,6 @@ use netsplit_sim::history::{Cause, Function, Operation};
 use netsplit_sim::node::{Context, Message};
 use netsplit_sim::telemetry::{Exchange, status_of};
 use netsplit_sim::time::Nanos;
-
 
 /// The name of a note's argument. A client that needs several matching replies writes a note as it accepts them, with
 /// this argument once for each sender. An explanation then names all of them instead of only the last.
@@ -139,7 +138,11 @@ pub enum ClientMessage {
     Request(Request),
     Reply(Reply),
     /// Tells a server that the client has stopped waiting for the operation with this number.
-    Cancel { client: NodeId, number: u64, attempt: u32 },
+    Cancel {
+        client: NodeId,
+        number: u64,
+        attempt: u32,
+    },
 }
 
 /// The index of [`ClientMessage::Request`] in every system's table of message kinds.
@@ -173,10 +176,13 @@ impl Message for ClientMessage {
     fn exchange(&self) -> Option<Exchange> {
         let id = generator::attempt_key;
         match self {
-            Self::Request(request) => Some(Exchange::Request { request: id(request.operation.number, request.attempt) }),
-            Self::Reply(reply) => {
-                Some(Exchange::Response { request: id(reply.number, reply.attempt), status: reply.answer.status() })
+            Self::Request(request) => {
+                Some(Exchange::Request { request: id(request.operation.number, request.attempt) })
             }
+            Self::Reply(reply) => Some(Exchange::Response {
+                request: id(reply.number, reply.attempt),
+                status: reply.answer.status(),
+            }),
             Self::Cancel { .. } => None,
         }
     }

@@ -61,8 +61,12 @@ impl SessionMessage {
 
     fn digest(&self) -> u64 {
         match self {
-            Self::Request { number, kind, argument: lease } => digest::of(&[1, *number, *kind as u64, *lease]),
-            Self::Response { number, result: done, revision } => digest::of(&[2, *number, done.digest(), *revision]),
+            Self::Request { number, kind, argument: lease } => {
+                digest::of(&[1, *number, *kind as u64, *lease])
+            }
+            Self::Response { number, result: done, revision } => {
+                digest::of(&[2, *number, done.digest(), *revision])
+            }
             Self::KeepAlive(lease) => digest::of(&[3, *lease]),
             Self::KeepAliveResponse { lease, ttl } => digest::of(&[4, *lease, *ttl]),
             Self::Watch { watch: watch_id, key, start_revision: from } => {
@@ -73,7 +77,9 @@ impl SessionMessage {
                 .all([7, u64::from(*watch_id), *after, *until])
                 .all(events.iter().map(Event::digest))
                 .end(),
-            Self::Compacted { watch: watch_id, compact_revision: revision } => digest::of(&[8, u64::from(*watch_id), *revision]),
+            Self::Compacted { watch: watch_id, compact_revision: revision } => {
+                digest::of(&[8, u64::from(*watch_id), *revision])
+            }
         }
     }
 }

@@ -6,7 +6,7 @@
 use netsplit_sim::view::Text;
 
 use crate::etcd::Server;
-use crate::narration::{QuorumTally, Decision, NarrationContext, Reason};
+use crate::narration::{Decision, NarrationContext, QuorumTally, Reason};
 use crate::raft::narration::{self as raft, RaftSettings};
 
 /// Raft's waits that assume that a server without a working disk keeps running and sending heartbeats.

@@ -101,7 +101,8 @@ impl Server {
             self.answer(&request, ctx);
             return;
         }
-        self.recent_actions.push(MemberAction::ReadArrived { client: request.client, number: request.operation.number });
+        self.recent_actions
+            .push(MemberAction::ReadArrived { client: request.client, number: request.operation.number });
         if self.config.broken == PlantedBug::NoReadIndex {
             self.answer(&request, ctx);
             return;
@@ -113,7 +114,11 @@ impl Server {
     fn answer(&mut self, request: &Request, ctx: &mut EtcdCtx<'_>) {
         if self.config.reads == Consistency::Linearizable {
             let (client, number) = (request.client, request.operation.number);
-            self.recent_actions.push(MemberAction::ReadAnswered { client, number, revision: self.store.revision });
+            self.recent_actions.push(MemberAction::ReadAnswered {
+                client,
+                number,
+                revision: self.store.revision,
+            });
         }
         self.accesses.record_read(request, self.applied, ctx.clock());
         request.reply(Answer::Ok(self.store.get(request.operation.key)), ctx);
@@ -245,7 +250,11 @@ impl Server {
         let since = *self.watch_stalled_since.get_or_insert_with(client.0, || now);
         if now - since >= LEADERLESS_TIMEOUTS * self.config.election {
             self.watchers.retain(|watcher| !is_target(watcher));
-            say(client, Etcd::Session(SessionMessage::Compacted { watch: watch_id, compact_revision: 0 }), ctx);
+            say(
+                client,
+                Etcd::Session(SessionMessage::Compacted { watch: watch_id, compact_revision: 0 }),
+                ctx,
+            );
         }
     }
 
@@ -265,7 +274,8 @@ impl Server {
     fn send_events(&mut self, index: usize, even_if_empty: bool, ctx: &mut EtcdCtx<'_>) {
         let watcher = &mut self.watchers[index];
         if watcher.next < self.store.compacted {
-            let canceled = SessionMessage::Compacted { watch: watcher.watch_id, compact_revision: self.store.compacted };
+            let canceled =
+                SessionMessage::Compacted { watch: watcher.watch_id, compact_revision: self.store.compacted };
             say(watcher.client, Etcd::Session(canceled), ctx);
             self.watchers.remove(index);
             return;
@@ -278,7 +288,12 @@ impl Server {
             let after = std::mem::replace(&mut watcher.sent_up_to, until);
             say(
                 watcher.client,
-                Etcd::Session(SessionMessage::WatchEvents { watch: watcher.watch_id, after, through: until, events }),
+                Etcd::Session(SessionMessage::WatchEvents {
+                    watch: watcher.watch_id,
+                    after,
+                    through: until,
+                    events,
+                }),
                 ctx,
             );
         }

@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 use netsplit_sim::NodeId;
 use netsplit_sim::core::{KeepaliveTimeout, NodeMeta};
-use netsplit_sim::history::{Conditional, Cause, Function, Operation};
+use netsplit_sim::history::{Cause, Conditional, Function, Operation};
 use netsplit_sim::node::Context;
 use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
@@ -133,7 +133,7 @@ pub struct Server {
 
 /// How far a member has applied its log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default, PartialOrd, Ord)]
- struct AppliedState {
+struct AppliedState {
     pub index: u64,
     pub revision: u64,
 }
@@ -184,8 +184,8 @@ impl Server {
     }
 
     fn applied_state(&self) -> AppliedState {
- AppliedState { index: self.applied, revision: self.store.revision }
-}
+        AppliedState { index: self.applied, revision: self.store.revision }
+    }
 
     /// Remembers the progress of the `crashed` incarnation for [`Self::displayed_revision`].
     pub fn keep_display_state(&mut self, crashed: &Self) {
@@ -302,7 +302,9 @@ impl Server {
                     self.keep_alive(KeepAliveRequest { client: from, via: self.replica.me(), lease }, ctx);
                 }
             }
-            SessionMessage::Watch { watch: watch_id, key, start_revision: start } => self.watch(from, watch_id, key, start, ctx),
+            SessionMessage::Watch { watch: watch_id, key, start_revision: start } => {
+                self.watch(from, watch_id, key, start, ctx)
+            }
             SessionMessage::WatchProgressRequest(watch_id) => self.progress(from, watch_id, ctx),
             SessionMessage::Response { .. }
             | SessionMessage::KeepAliveResponse { .. }
@@ -382,7 +384,8 @@ impl Server {
             Requester::Client(request) => {
                 self.recent_actions.push(MemberAction::Acknowledged(self.store.revision));
                 let compared = request.operation.function == Function::Cas;
-                request.reply(Answer::Ok(Conditional::applied_if(done.ok).encode().filter(|_| compared)), ctx);
+                request
+                    .reply(Answer::Ok(Conditional::applied_if(done.ok).encode().filter(|_| compared)), ctx);
             }
             Requester::Session(client, number) => {
                 let answer = SessionMessage::Response { number, result: done, revision: self.store.revision };

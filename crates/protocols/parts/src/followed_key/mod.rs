@@ -108,7 +108,10 @@ impl<'a> FollowedKey<'a> {
             (false, false) => "none",
         };
         let key = format_key(self.key);
-        let text = match (role, hints.map(|StoredHints { count, recipient: target }| (count, self.context.name(target)))) {
+        let text = match (
+            role,
+            hints.map(|StoredHints { count, recipient: target }| (count, self.context.name(target))),
+        ) {
             ("none", None) => String::new(),
             ("none", Some((count, target))) => text!("scene-key-hints-for", count = count, node = target),
             (_, None) => text!("scene-key-role", role = role, key = key),

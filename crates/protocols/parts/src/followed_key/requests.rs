@@ -74,7 +74,7 @@ impl RequestLog {
         &mut self,
         RequestId { key, id }: RequestId,
         sender: NodeId,
- coordinator: NodeId,
+        coordinator: NodeId,
         kind: RequestKind,
         now: DisplayOnly<Nanos>,
     ) {

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use netsplit_sim::small::Map;
 
 use super::GeneratedValue;
-use crate::capabilities::{KeyPrefix, Capabilities};
+use crate::capabilities::{Capabilities, KeyPrefix};
 use crate::client::{FIRST_MANUAL_SERIES, split_operation_number};
 use crate::operations::Model;
 use crate::record::Algorithm;

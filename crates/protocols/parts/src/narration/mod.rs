@@ -60,7 +60,7 @@ use netsplit_sim::declare::Settings;
 use netsplit_sim::view::Text;
 
 pub use context::NarrationContext;
-pub use reason::{QuorumTally, Countdown, Decision, Progress, Reason, ReasonKind};
+pub use reason::{Countdown, Decision, Progress, QuorumTally, Reason, ReasonKind};
 pub use variation::Variation;
 
 /// A system's explanations of itself. [`Capabilities::narrator`](crate::capabilities::Capabilities::narrator)

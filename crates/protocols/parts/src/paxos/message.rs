@@ -147,9 +147,9 @@ impl Message for Paxos {
         let digest = Digest::new().add(u64::from(self.kind()));
         match self {
             Self::Prepare { ballot, from } => digest.add(*ballot).add(*from),
-            Self::Promise { ballot, accepted } => digest
-                .add(*ballot)
-                .all(accepted.iter().flat_map(|Accepted { slot, ballot, value }| [*slot, *ballot, value.digest()])),
+            Self::Promise { ballot, accepted } => digest.add(*ballot).all(
+                accepted.iter().flat_map(|Accepted { slot, ballot, value }| [*slot, *ballot, value.digest()]),
+            ),
             Self::Accept { ballot, slot, value, chosen } => {
                 digest.add(*ballot).add(*slot).add(value.digest()).add(*chosen)
             }

@@ -15,7 +15,7 @@ pub mod views;
 mod watch;
 
 pub use message::{Accepted, Ballot, CHOSEN, Command, Disk, Paxos, Value, Write, ballot, ballot_name};
-pub use replica::{TimeoutRange, Config, PaxosCtx, Replica, Role, Timer, nodes_in, set_of};
+pub use replica::{Config, PaxosCtx, Replica, Role, TimeoutRange, Timer, nodes_in, set_of};
 pub use watch::{Acceptance, ChosenValues, Watch};
 
 use crate::choices;

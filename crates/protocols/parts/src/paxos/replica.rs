@@ -20,7 +20,9 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 use super::PlantedBug;
-use super::message::{Accepted, Ballot, CHOSEN, Command, Disk, Paxos, Value, Write, ballot, ballot_name, round_of};
+use super::message::{
+    Accepted, Ballot, CHOSEN, Command, Disk, Paxos, Value, Write, ballot, ballot_name, round_of,
+};
 use crate::chunked::Chunked;
 use crate::durable::Durable;
 
@@ -578,10 +580,14 @@ impl Replica {
                 self.step_down_if_outbid(ballot, ctx);
                 self.promised = ballot;
                 self.write(Write::Promise(ballot), ctx);
-                let decided = (first..=self.decided())
-                    .filter_map(|slot| Some(Accepted { slot, ballot: CHOSEN, value: *self.chosen.get(slot as usize - 1)? }));
-                let undecided =
-                    self.accepted.range_from(&first).map(|(slot, (ballot, value))| Accepted { slot: *slot, ballot: *ballot, value: *value });
+                let decided = (first..=self.decided()).filter_map(|slot| {
+                    Some(Accepted { slot, ballot: CHOSEN, value: *self.chosen.get(slot as usize - 1)? })
+                });
+                let undecided = self.accepted.range_from(&first).map(|(slot, (ballot, value))| Accepted {
+                    slot: *slot,
+                    ballot: *ballot,
+                    value: *value,
+                });
                 let accepted = decided.chain(undecided).collect();
                 // Give the proposer time to finish before competing with it.
                 self.reset_election_timer(ctx);

@@ -5,7 +5,7 @@
 
 use netsplit_sim::history::{Conditional, Function};
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{TableRow, Body, Cell, Detail, Item, Mark, NodeView, StoredData, localized};
+use netsplit_sim::view::{Body, Cell, Detail, Item, Mark, NodeView, StoredData, TableRow, localized};
 
 use super::message::{Ballot, CHOSEN, Command, Value, ballot_name, round_of};
 use super::replica::{Replica, Role};

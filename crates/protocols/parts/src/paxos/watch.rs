@@ -172,7 +172,12 @@ impl Watch {
         let votes = unobserved.filter_map(|change| {
             let slot = replica.changed_slots.get(change)?;
             let (ballot, value) = replica.accepted.get(slot).filter(|(ballot, _)| *ballot != CHOSEN)?;
-            Some(Acceptance { slot: *slot, ballot: *ballot, value: *value, is_acknowledged: replica.voted.get(slot) == Some(ballot) })
+            Some(Acceptance {
+                slot: *slot,
+                ballot: *ballot,
+                value: *value,
+                is_acknowledged: replica.voted.get(slot) == Some(ballot),
+            })
         });
         // Run every check, because each updates its own state. Report the first violation that is new.
         let violations = [

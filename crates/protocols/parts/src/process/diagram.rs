@@ -3,7 +3,7 @@
 
 use netsplit_sim::chunked::Chunked;
 use netsplit_sim::node::Message;
-use netsplit_sim::scene::space_time::{LanePoint, Arrow, Delivery, Event, Sample, SpaceTime, Symbol};
+use netsplit_sim::scene::space_time::{Arrow, Delivery, Event, LanePoint, Sample, SpaceTime, Symbol};
 use netsplit_sim::scene::{Board, Group, Layout, NodeLabel, Scene, SceneContext, Tone};
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{NodeId, small, text};
@@ -33,8 +33,8 @@ pub struct LaneEvent<E> {
 
 impl<E> LaneEvent<E> {
     pub fn point(&self) -> LanePoint {
- LanePoint { lane: self.lane, position: self.time }
-}
+        LanePoint { lane: self.lane, position: self.time }
+    }
 }
 
 /// Returns the latest events of all processes, in order.
@@ -77,7 +77,12 @@ fn transmissions<P: Process>(
     context: &SceneContext<'_>,
 ) -> [Option<Arrow>; 2] {
     let (link, sequence) = (&receiver.state.outbox.links[from.index()], sent.segment.sequence);
-    let arrow = |start, end| Arrow::new(LanePoint { lane: from.index(), position: start }, LanePoint { lane: sent.peer.index(), position: end });
+    let arrow = |start, end| {
+        Arrow::new(
+            LanePoint { lane: from.index(), position: start },
+            LanePoint { lane: sent.peer.index(), position: end },
+        )
+    };
     let receipt =
         recent(&receiver.state.received).find(|it| (it.peer, it.segment.sequence) == (from, sequence));
     let arrival = match (receipt, link.early.get(&sequence)) {
@@ -95,7 +100,12 @@ fn transmissions<P: Process>(
 
 /// Returns the arrow of a message that has not arrived. It is lost unless the network still has it.
 pub fn pending_arrow(from: NodeId, to: NodeId, sent: Nanos, kind: u8, context: &SceneContext<'_>) -> Arrow {
-    let arrow = |end| Arrow::new(LanePoint { lane: from.index(), position: sent }, LanePoint { lane: to.index(), position: end });
+    let arrow = |end| {
+        Arrow::new(
+            LanePoint { lane: from.index(), position: sent },
+            LanePoint { lane: to.index(), position: end },
+        )
+    };
     match context.core.in_flight().find(|it| (it.from, it.to, it.sent, it.kind) == (from, to, sent, kind)) {
         Some(message) => {
             let percent = 100 * (context.now() - sent) / (message.arrives - sent).max(1);
@@ -117,7 +127,11 @@ pub struct LegendEntry {
 
 /// Builds a legend from the entries that are needed.
 pub fn legend(entries: &[LegendEntry]) -> Vec<(Sample, String)> {
-    entries.iter().filter(|entry| entry.is_needed).map(|&LegendEntry { sample, message: label, .. }| (sample, text!(label))).collect()
+    entries
+        .iter()
+        .filter(|entry| entry.is_needed)
+        .map(|&LegendEntry { sample, message: label, .. }| (sample, text!(label)))
+        .collect()
 }
 
 /// Like [`board_scene`], but spaces the positions evenly, ends the lanes of crashed nodes with a cross, and extends the axis
@@ -133,8 +147,10 @@ pub fn scene(mut diagram: SpaceTime, context: &SceneContext<'_>) -> Scene {
         diagram.to = diagram.to.max(arrow.to.position);
     }
     for lane in nodes.filter(|node| !context.is_up(*node)).map(|node| node as usize) {
-        let last =
-            points.iter().filter(|point| point.lane == lane).fold(diagram.from, |last, point| last.max(point.position));
+        let last = points
+            .iter()
+            .filter(|point| point.lane == lane)
+            .fold(diagram.from, |last, point| last.max(point.position));
         let cross = Event::new(lane, last + 1).symbol(Symbol::Cross).tone(Tone::Bad);
         diagram.events.push(cross.label(text!("scene-crashed")).id("crash"));
     }

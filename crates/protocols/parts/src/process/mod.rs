@@ -34,8 +34,7 @@ pub use state::Outbox;
 use crate::record::Setup;
 
 /// The links' own kinds of message. They come first in a system's table of messages.
-pub const LINK_KINDS: &[MessageKind] =
-    &[MessageKind::new("Link ack", Role::Append, Shape::TickSquare)];
+pub const LINK_KINDS: &[MessageKind] = &[MessageKind::new("Link ack", Role::Append, Shape::TickSquare)];
 
 /// An algorithm's state at one node.
 pub trait Process: Clone + Hash + 'static {

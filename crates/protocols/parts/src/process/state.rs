@@ -76,7 +76,7 @@ impl<P: Process> State<P> {
     }
 
     pub(crate) fn apply(&mut self, input: Input<P>, now: DisplayOnly<Nanos>) {
-let now = *now;
+        let now = *now;
         self.outbox.now = now;
         match input {
             Input::Start => {}

@@ -326,7 +326,9 @@ impl Storage for Disk {
     type Write = Write;
     fn apply(&mut self, write: Write) {
         match write {
-            Write::Term { term, vote, is_leaving: leaving } => (self.term, self.vote, self.leaving) = (term, vote, leaving),
+            Write::Term { term, vote, is_leaving: leaving } => {
+                (self.term, self.vote, self.leaving) = (term, vote, leaving)
+            }
             Write::Log { after: keep, entries } => self.log.replace(keep, &entries),
             Write::Snapshot { snapshot, base_index: index, base_term: term } => {
                 self.log.compact(index, term);

@@ -41,4 +41,4 @@ pub use log::Log;
 pub use members::{Members, Roster};
 pub use message::{Append, Command, Disk, Entry, LastLeader, Payload, Raft, Snapshot, Write};
 pub use replica::TICKET_GROUP_SHIFT;
-pub use replica::{SnapshotProgress, RaftCtx, Replica, Role, Timer};
+pub use replica::{RaftCtx, Replica, Role, SnapshotProgress, Timer};

@@ -70,7 +70,10 @@ impl Replica {
         let mut wrote_as_leader = false;
         let skip_log = self.config.planted_bug == PlantedBug::LogNotPersisted;
         if let (Some((index, term)), Some(snapshot)) = (self.unwritten_snapshot, &self.snapshot) {
-            if ctx.write(Write::Snapshot { snapshot: snapshot.clone(), base_index: index, base_term: term }).is_err() {
+            if ctx
+                .write(Write::Snapshot { snapshot: snapshot.clone(), base_index: index, base_term: term })
+                .is_err()
+            {
                 return false;
             }
             self.unwritten_snapshot = None;
@@ -79,7 +82,10 @@ impl Replica {
         if self.log_dirty_after != LOG_CLEAN {
             let keep = self.log_dirty_after.max(self.log.base_index());
             // The planted bugs skip their write, but still treat the state as clean.
-            if !skip_log && ctx.write(Write::Log { after: keep, entries: self.log.slice(keep, self.log.last_index()) }).is_err()
+            if !skip_log
+                && ctx
+                    .write(Write::Log { after: keep, entries: self.log.slice(keep, self.log.last_index()) })
+                    .is_err()
             {
                 return false;
             }
@@ -89,7 +95,11 @@ impl Replica {
         }
         if self.term_dirty {
             let skip_term = self.config.planted_bug == PlantedBug::VoteNotPersisted;
-            if !skip_term && ctx.write(Write::Term { term: self.term, vote: self.vote, is_leaving: self.leaving }).is_err() {
+            if !skip_term
+                && ctx
+                    .write(Write::Term { term: self.term, vote: self.vote, is_leaving: self.leaving })
+                    .is_err()
+            {
                 return false;
             }
             self.term_dirty = false;
@@ -121,7 +131,8 @@ impl Replica {
         // `stable` is the index of the last durable entry.
         self.durable_index = self.durable_index.min(keep);
         // Invariant checks look at the entries from this index on again.
-        self.lowest_changed_index = Some(self.lowest_changed_index.map_or(keep + 1, |index| index.min(keep + 1)));
+        self.lowest_changed_index =
+            Some(self.lowest_changed_index.map_or(keep + 1, |index| index.min(keep + 1)));
         // Syncs in progress cover the old entries, so they must not mark the new ones as durable. Their indexes
         // ascend, so only the latest can exceed `keep`.
         for (_, effect) in Arc::make_mut(&mut self.deferred_effects).iter_mut().rev() {

@@ -546,7 +546,7 @@ impl Replica {
 
 /// The last entry that a replica knew to be committed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default, PartialOrd, Ord)]
- struct CommittedEntry {
+struct CommittedEntry {
     pub index: u64,
     pub term: u64,
 }

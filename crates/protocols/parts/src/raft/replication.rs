@@ -11,12 +11,12 @@ use netsplit_sim::NodeId;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
-use crate::raft::SnapshotProgress;
 use super::config::PlantedBug;
 use super::message::{Append, Entry, Payload, Raft};
 use super::persistence::Effect;
 use super::replica::{LOG_CLEAN, Progress, RaftCtx, Replica, Role, Timer};
 use super::scene::Truncation;
+use crate::raft::SnapshotProgress;
 
 /// A follower's reply to AppendEntries.
 pub(super) enum AppendResult {

@@ -13,10 +13,10 @@ use std::sync::Arc;
 use netsplit_sim::NodeId;
 use netsplit_sim::view::Text;
 
-use crate::raft::SnapshotProgress;
 use super::message::{Raft, Snapshot};
 use super::persistence::Effect;
 use super::replica::{LOG_CLEAN, RaftCtx, Replica, Role};
+use crate::raft::SnapshotProgress;
 
 /// A snapshot that a follower has only partly received.
 #[derive(Clone, Copy, Debug)]

@@ -4,8 +4,9 @@
 //! an index into the color palette, so each term gets its own color.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
-use netsplit_sim::view::{LaneBand, PeerState, 
-    Body, Cell, ClusterView, Detail, IntervalStyle, Item, Mark, NodeView, Text, TimelineInterval, localized,
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, IntervalStyle, Item, LaneBand, Mark, NodeView, PeerState, Text,
+    TimelineInterval, localized,
 };
 
 use super::message::Entry;
@@ -128,10 +129,11 @@ pub fn node_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> Node
 pub fn add_follower_table(replica: &Replica, view: &mut NodeView) {
     if replica.role == Role::Leader {
         // Each row is `(node, state, hue)`, and hue 0 is neutral.
-        let rows = replica
-            .progress
-            .iter()
-            .map(|(peer, progress)| PeerState { node: *peer, state: localized("phrase-stored", &[("number", &progress.matched)]), hue: 0 });
+        let rows = replica.progress.iter().map(|(peer, progress)| PeerState {
+            node: *peer,
+            state: localized("phrase-stored", &[("number", &progress.matched)]),
+            hue: 0,
+        });
         view.items.push(Item::Matrix { label: "followers", peers: rows.collect() });
     }
 }
@@ -159,10 +161,14 @@ pub fn cluster_view(replicas: &[(usize, &Replica)], up: &[bool]) -> (ClusterView
         let term = replica.term;
         let me = replica.me.index();
         let twin_mark = if *index == me { "" } else { "'" };
-        view.bands.push(LaneBand { lane: "leaders", label: localized(
+        view.bands.push(LaneBand {
+            lane: "leaders",
+            label: localized(
                 "phrase-node-term",
                 &[("node", &format_args!("n{}{twin_mark}", me + 1)), ("term", &term)],
-            ), hue: term as u32 });
+            ),
+            hue: term as u32,
+        });
     }
     let group: Vec<&Replica> = replicas.iter().map(|(_, replica)| *replica).collect();
     let max_of = |value: &dyn Fn(&Replica) -> u64| group.iter().copied().map(value).max().unwrap_or(0) as f64;

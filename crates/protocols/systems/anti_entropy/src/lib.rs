@@ -32,7 +32,9 @@ use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::build_hosted;
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{ServerCount, Algorithm, EVENTUAL_CONSISTENCY, REPLICATION, Setup, Start, System, Uses};
+use netsplit_parts::record::{
+    Algorithm, EVENTUAL_CONSISTENCY, REPLICATION, ServerCount, Setup, Start, System, Uses,
+};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// Everything that this crate registers.

@@ -6,9 +6,9 @@
 use netsplit_parts::client::Client;
 use netsplit_parts::names::{format_key, format_value, is_name};
 use netsplit_parts::workload::Workload;
-use netsplit_sim::scene::{ReplicaState, 
-    Board, Chip, Column, Counter, Fill, Flow, Group, Header, NodeLabel, Note, Row, Scene, SceneContext,
-    Table, Tone, Trend, time,
+use netsplit_sim::scene::{
+    Board, Chip, Column, Counter, Fill, Flow, Group, Header, NodeLabel, Note, ReplicaState, Row, Scene,
+    SceneContext, Table, Tone, Trend, time,
 };
 use netsplit_sim::small::Map;
 use netsplit_sim::text;
@@ -279,7 +279,9 @@ impl<'a> Replicas<'a> {
     }
 
     fn counters(&self) -> Vec<Counter> {
-        let replicas = (0..).zip(&self.replicas).map(|(node, replica)| ReplicaState { node, is_current: self.stale_keys(replica) == 0 });
+        let replicas = (0..)
+            .zip(&self.replicas)
+            .map(|(node, replica)| ReplicaState { node, is_current: self.stale_keys(replica) == 0 });
         let differs = |key: &&u64| self.replicas.iter().any(|replica| !self.is_current(replica, **key));
         let divergent = self.highest.keys().filter(differs).count();
         let mut counters = vec![

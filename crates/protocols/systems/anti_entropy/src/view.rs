@@ -4,7 +4,9 @@ use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;
-use netsplit_sim::view::{LaneBand, TableRow, Body, Cell, ClusterView, Detail, Item, NodeView, StoredData, localized};
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, Item, LaneBand, NodeView, StoredData, TableRow, localized,
+};
 
 use super::protocol::{Replica, Version};
 use netsplit_parts::client::Client;
@@ -67,14 +69,18 @@ pub(super) fn replica(replica: &Replica, status: &NodeStatus, detail: Detail) ->
         let rows = replica.items.iter().map(|(key, item)| {
             let ms = item.version.time / MILLISECOND;
             let value = names::format_value(item.value);
-            TableRow { name: names::format_key(*key), value: localized(
+            TableRow {
+                name: names::format_key(*key),
+                value: localized(
                     "phrase-version",
                     &[
                         ("value", &value),
                         ("time", &ms),
                         ("node", &format_args!("n{}", item.version.node + 1)),
                     ],
-                ), hue: item.version.node + 1 }
+                ),
+                hue: item.version.node + 1,
+            }
         });
         view.items.push(Item::Table { label: "values", rows: rows.collect() });
     }

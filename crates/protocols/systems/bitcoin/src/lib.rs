@@ -33,7 +33,9 @@ use std::rc::Rc;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{ServerCount, Algorithm, EVENTUAL_CONSISTENCY, Hues, Setup, Start, System, Uses};
+use netsplit_parts::record::{
+    Algorithm, EVENTUAL_CONSISTENCY, Hues, ServerCount, Setup, Start, System, Uses,
+};
 use netsplit_sim::declare::{Layout, NodeRole, Settings, Value};
 use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, NodeId, Simulation};

@@ -1,7 +1,7 @@
 //! A node in the inspector.
 
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{PeerState, Body, Cell, Detail, Item, NodeView, localized};
+use netsplit_sim::view::{Body, Cell, Detail, Item, NodeView, PeerState, localized};
 
 use crate::block::START_HEIGHT;
 use crate::difficulty::{next_difficulty, relative};

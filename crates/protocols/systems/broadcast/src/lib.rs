@@ -19,7 +19,7 @@ mod watch;
 use netsplit_parts::declare::{concat_kinds, duration, real};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::process::{self, LINK_KINDS, invariant, promise, promise_if};
-use netsplit_parts::record::{ServerCount, Algorithm, Hues, Setup, Start, System};
+use netsplit_parts::record::{Algorithm, Hues, ServerCount, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::Simulation;
 use netsplit_sim::declare::{ActionKind, Promise, Settings, Value};

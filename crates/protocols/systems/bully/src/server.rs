@@ -7,7 +7,7 @@ use netsplit_sim::history::Cause;
 use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus, TimerId};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{LaneBand, Body, ClusterView, Detail, Item, Mark, NodeView, Text, localized};
+use netsplit_sim::view::{Body, ClusterView, Detail, Item, LaneBand, Mark, NodeView, Text, localized};
 
 use super::message::Bully;
 use super::watch::node_name;
@@ -312,7 +312,11 @@ impl Overview for Server {
         let mut electing = 0;
         for (index, server) in live {
             if server.is_coordinator() {
-                view.bands.push(LaneBand { lane: "coordinators", label: node_name(NodeId(*index as u32)), hue: *index as u32 + 1 });
+                view.bands.push(LaneBand {
+                    lane: "coordinators",
+                    label: node_name(NodeId(*index as u32)),
+                    hue: *index as u32 + 1,
+                });
             }
             if server.phase != Phase::Normal {
                 electing += 1;

@@ -50,7 +50,7 @@ use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::placement::{Placement, Strategy};
-use netsplit_parts::record::{ServerCount, Algorithm, Cap, Hues, Invariant, Needs, SHARDING, Setup, System};
+use netsplit_parts::record::{Algorithm, Cap, Hues, Invariant, Needs, SHARDING, ServerCount, Setup, System};
 use netsplit_parts::{build_on_demand, parameters, roles};
 
 /// Everything that this crate registers.

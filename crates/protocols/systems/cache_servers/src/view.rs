@@ -2,15 +2,15 @@
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{HashStep, TableRow, 
-    Body, ClusterView, Detail, Item, KeyLocation, NodeView, Partitioning, RingArc, ServerShare, StoredData,
-    Text, localized,
+use netsplit_sim::view::{
+    Body, ClusterView, Detail, HashStep, Item, KeyLocation, NodeView, Partitioning, RingArc, ServerShare,
+    StoredData, TableRow, Text, localized,
 };
 
 use super::{Cache, Database, Library, Member};
-use netsplit_parts::hashing::RingPoint;
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::{share, total};
+use netsplit_parts::hashing::RingPoint;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
 use netsplit_parts::names;
@@ -45,7 +45,11 @@ pub(super) fn cache(cache: &Cache, status: &NodeStatus, detail: Detail) -> NodeV
     view.items.push(Item::fact("cache-misses", cache.misses.to_string()));
     if detail == Detail::Full {
         let written = cache.items.iter().filter_map(|(key, (value, _))| Some((key, value.as_ref()?)));
-        let rows = written.map(|(key, value)| TableRow { name: names::format_key(*key), value: names::format_value(*value), hue: 0 });
+        let rows = written.map(|(key, value)| TableRow {
+            name: names::format_key(*key),
+            value: names::format_value(*value),
+            hue: 0,
+        });
         view.items.push(Item::Table { label: "values", rows: rows.collect() });
     }
     view
@@ -73,7 +77,12 @@ fn ring(library: &Library) -> Vec<RingArc> {
     }
     let arc = |(index, point): (usize, &RingPoint)| {
         let previous = points[(index + points.len() - 1) % points.len()].position;
-        RingArc { from: (previous >> 32) as u32, to: (point.position >> 32) as u32, owner: point.node, moving_from: None }
+        RingArc {
+            from: (previous >> 32) as u32,
+            to: (point.position >> 32) as u32,
+            owner: point.node,
+            moving_from: None,
+        }
     };
     points.iter().enumerate().map(arc).collect()
 }
@@ -125,7 +134,9 @@ impl Overview for Member {
         let mut route = vec![Text::new("cache-way-computes")];
         route.extend(owner.map(|owner| Text::new("cache-way-asks").with("server", NodeId(owner))));
         Some(KeyLocation {
-            hash: Vec::from_iter(hash.map(|hash| HashStep { label: "cache-hash", value: format!("{hash:016x}") })),
+            hash: Vec::from_iter(
+                hash.map(|hash| HashStep { label: "cache-hash", value: format!("{hash:016x}") }),
+            ),
             ring_position: hash.map(|hash| (hash >> 32) as u32),
             owner,
             replicas: copies.collect(),

@@ -4,7 +4,7 @@
 //! propose and commit.
 
 use netsplit_sim::draw::Purpose;
-use netsplit_sim::history::{Conditional, Cause, Function};
+use netsplit_sim::history::{Cause, Conditional, Function};
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
@@ -274,7 +274,9 @@ impl Server {
             Function::Delete => Some(ProposedWrite { deleted: true, value: 0 }),
             _ => Some(write),
         };
-        round.answer = Conditional::applied_if(update.is_some()).encode().filter(|_| operation.function == Function::Cas);
+        round.answer = Conditional::applied_if(update.is_some())
+            .encode()
+            .filter(|_| operation.function == Function::Cas);
         self.propose(id, update, false, ctx);
     }
 

@@ -100,14 +100,8 @@ impl Level {
 }
 
 /// The consistency levels for reads, which exclude ANY.
-const READ_LEVELS: Parameter<Level> = choice(&[
-    "one",
-    "quorum",
-    "local_quorum",
-    "all",
-    "each_quorum",
-    "local_one",
-]);
+const READ_LEVELS: Parameter<Level> =
+    choice(&["one", "quorum", "local_quorum", "all", "each_quorum", "local_one"]);
 
 choices! {
     /// The read repair mode, which applies when replicas disagree.

@@ -190,8 +190,8 @@ impl Tokens {
         let count = self.points.len();
         (0..count).map(move |index| {
             let (start, _) = self.points[(index + count - 1) % count];
-let (end, owner) = self.points[index];
-(RingRange { start, end }, owner)
+            let (end, owner) = self.points[index];
+            (RingRange { start, end }, owner)
         })
     }
 

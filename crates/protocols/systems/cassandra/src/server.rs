@@ -28,7 +28,7 @@ use super::watch::Watch;
 use super::write::{self, PendingWrite};
 use super::{draw_phase, view};
 use netsplit_parts::client::{Answer, ClientMessage, Request};
-use netsplit_parts::deadlines::{ExpiredAttempt, Deadlines};
+use netsplit_parts::deadlines::{Deadlines, ExpiredAttempt};
 use netsplit_parts::durable::Durable;
 use netsplit_parts::followed_key::RequestLog;
 use netsplit_parts::host::Envelope;
@@ -473,7 +473,11 @@ impl Server {
         loop {
             let in_flight = &self.in_flight;
             let deadlines = if is_write_timer { &mut self.write_deadlines } else { &mut self.read_deadlines };
-            let Some(ExpiredAttempt { number: id, .. }) = deadlines.pop_due(now, |id, _| in_flight.contains_key(&id)) else { break };
+            let Some(ExpiredAttempt { number: id, .. }) =
+                deadlines.pop_due(now, |id, _| in_flight.contains_key(&id))
+            else {
+                break;
+            };
             if is_write_timer { self.write_timeout(id, ctx) } else { self.read_timeout(id, ctx) }
         }
         self.arm_deadline_timers(ctx);

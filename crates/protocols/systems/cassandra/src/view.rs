@@ -3,9 +3,9 @@
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
-use netsplit_sim::view::{LaneBand, HashStep, PeerState, TableRow, 
-    Body, Cell as ViewCell, ClusterView, Detail, Item, KeyLocation, KeyMovement, Mark, NodeView,
-    Partitioning, RingArc, ServerShare, StoredData, Text, localized,
+use netsplit_sim::view::{
+    Body, Cell as ViewCell, ClusterView, Detail, HashStep, Item, KeyLocation, KeyMovement, LaneBand, Mark,
+    NodeView, Partitioning, PeerState, RingArc, ServerShare, StoredData, TableRow, Text, localized,
 };
 
 use super::cells::Cell;
@@ -62,13 +62,25 @@ fn request_row(in_flight: &PendingRequest) -> TableRow {
     match &in_flight.state {
         RequestState::Write(write) => {
             let acks = localized("phrase-answers", &[("received", &write.acks), ("needed", &write.required)]);
-            TableRow { name: format!("{key} = {}", format_cell(&write.cell)), value: acks, hue: hue(&write.cell) }
+            TableRow {
+                name: format!("{key} = {}", format_cell(&write.cell)),
+                value: acks,
+                hue: hue(&write.cell),
+            }
         }
         RequestState::Paxos => {
             let ballot = in_flight.round.as_ref().map_or(0, |round| round.ballot.time);
-            TableRow { name: key, value: localized("phrase-transaction-ballot", &[("ballot", &ballot)]), hue: 0 }
+            TableRow {
+                name: key,
+                value: localized("phrase-transaction-ballot", &[("ballot", &ballot)]),
+                hue: 0,
+            }
         }
-        RequestState::Read(read) => TableRow { name: key, value: localized("phrase-answers", &[("received", &read.rows.len()), ("needed", &read.required)]), hue: 0 },
+        RequestState::Read(read) => TableRow {
+            name: key,
+            value: localized("phrase-answers", &[("received", &read.rows.len()), ("needed", &read.required)]),
+            hue: 0,
+        },
     }
 }
 
@@ -112,7 +124,8 @@ pub(super) fn node_view(server: &Server, status: &NodeStatus, detail: Detail) ->
             hue: hue(cell),
             solid: !cell.deleted,
         };
-        view.items.push(Item::Cells { label: "cassandra-rows", cells: cells.iter().map(to_view_cell).collect() });
+        view.items
+            .push(Item::Cells { label: "cassandra-rows", cells: cells.iter().map(to_view_cell).collect() });
     }
     if !status.up && cells.is_empty() {
         view.items.push(Item::fact("cassandra-rows", "0".to_owned()));
@@ -121,22 +134,29 @@ pub(super) fn node_view(server: &Server, status: &NodeStatus, detail: Detail) ->
         view.items.push(Item::fact("cassandra-hints", server.store.hint_count().to_string()));
     }
     if status.up && !server.in_flight.is_empty() {
-        view.items.push(Item::Table { label: "cassandra-open", rows: server.in_flight.values().take(8).map(request_row).collect() });
+        view.items.push(Item::Table {
+            label: "cassandra-open",
+            rows: server.in_flight.values().take(8).map(request_row).collect(),
+        });
     }
     if detail == Detail::Full && status.up {
         let peer = |(node, peer): (&u32, &super::gossip::Peer)| {
             let (state, hue) = if peer.alive { ("phrase-up", 0) } else { ("phrase-down", 1) };
             PeerState { node: *node, state: localized(state, &[]), hue }
         };
-        view.items.push(Item::Matrix { label: "cassandra-peers", peers: server.peers.iter().map(peer).collect() });
+        view.items
+            .push(Item::Matrix { label: "cassandra-peers", peers: server.peers.iter().map(peer).collect() });
         view.items.push(Item::fact("cassandra-mismatches", server.mismatches.to_string()));
         if !server.job.branch.is_empty() {
             view.items.push(Item::Tree { label: "cassandra-tree", rows: server.job.branch.clone() });
         }
     }
     if detail == Detail::Full && !cells.is_empty() {
-        let rows =
-            cells.iter().map(|(key, cell)| TableRow { name: names::format_key(*key), value: format_with_timestamp(cell), hue: hue(cell) });
+        let rows = cells.iter().map(|(key, cell)| TableRow {
+            name: names::format_key(*key),
+            value: format_with_timestamp(cell),
+            hue: hue(cell),
+        });
         view.items.push(Item::Table { label: "values", rows: rows.collect() });
     }
     view
@@ -206,8 +226,9 @@ fn partitioning(nodes: &[(usize, &Server)], ring: &Ring) -> Partitioning {
     if moved.theory > 0.0 {
         let (before, after) = (&first.initial_ring.current, &ring.current);
         let finer = if before.len() > after.len() { before } else { after };
-        let has_moved =
-            |(range, _): &(RingRange, u32)| before.replicas(range.end).next() != after.replicas(range.end).next();
+        let has_moved = |(range, _): &(RingRange, u32)| {
+            before.replicas(range.end).next() != after.replicas(range.end).next()
+        };
         moved.share = finer.spans().filter(has_moved).map(|(range, _)| share_of(&range)).sum();
     }
     let moved = (moved.theory > 0.0).then_some(moved);
@@ -269,7 +290,11 @@ impl Overview for Server {
             tombstones: sum(|node| node.store.cells.values().filter(|cell| cell.deleted).count() as u64),
         };
         ClusterView {
-            bands: vec![LaneBand { lane: "members", label: localized("phrase-nodes", &[("number", &members)]), hue: 0 }],
+            bands: vec![LaneBand {
+                lane: "members",
+                label: localized("phrase-nodes", &[("number", &members)]),
+                hue: 0,
+            }],
             values: measured.values(),
             ring: arcs(ring),
             partitioning: partitioning(nodes, ring),

@@ -129,7 +129,7 @@ impl Server {
         let quota =
             write.missing.iter_mut().find(|quota| quota.includes(from.unwrap_or(self.me), &self.plan));
         let tracked = RequestId { key: request.operation.key, id };
-let counts = quota.is_some();
+        let counts = quota.is_some();
         // A datacenter that has its quorum cannot make up for another one.
         let quota = quota.filter(|quota| quota.required > 0 || write.answered);
         if let Some(from) = from {

@@ -76,8 +76,8 @@ use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::names;
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
-use netsplit_parts::record::{ServerCount, 
-    Algorithm, Cap, Hues, Invariant, Leader, Needs, REPLICATION, SHARDING, Setup, System,
+use netsplit_parts::record::{
+    Algorithm, Cap, Hues, Invariant, Leader, Needs, REPLICATION, SHARDING, ServerCount, Setup, System,
 };
 use netsplit_parts::roles;
 

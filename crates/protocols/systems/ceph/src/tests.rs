@@ -63,7 +63,9 @@ fn operations(observations: &[Observation]) -> Vec<Completed> {
     for Observation { time, node, kind, .. } in observations {
         let ObservationKind::Complete { number, outcome, .. } = kind else { continue };
         let invocation = observations.iter().find_map(|other| match &other.kind {
-            ObservationKind::Invoke { operation, .. } if other.node == *node && operation.number == *number => {
+            ObservationKind::Invoke { operation, .. }
+                if other.node == *node && operation.number == *number =>
+            {
                 Some((operation, other.time))
             }
             _ => None,
@@ -82,9 +84,9 @@ fn operations(observations: &[Observation]) -> Vec<Completed> {
 
 /// The times of all notes with this ID.
 fn note_times(observations: &[Observation], id: &str) -> Vec<Nanos> {
-    let params = observations
-        .iter()
-        .filter(|observation| matches!(&observation.kind, ObservationKind::Note { text, .. } if text.id == id));
+    let params = observations.iter().filter(
+        |observation| matches!(&observation.kind, ObservationKind::Note { text, .. } if text.id == id),
+    );
     params.map(|observation| observation.time).collect()
 }
 

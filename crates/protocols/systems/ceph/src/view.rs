@@ -3,9 +3,9 @@
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
-use netsplit_sim::view::{HashStep, LaneBand, TableRow, 
-    Body, Cell, ClusterView, Detail, Item, KeyLocation, KeyMovement, KeyRange, Mark, NodeView, Partitioning,
-    ServerShare, StoredData, Text, TreeRow, localized,
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, HashStep, Item, KeyLocation, KeyMovement, KeyRange, LaneBand, Mark,
+    NodeView, Partitioning, ServerShare, StoredData, TableRow, Text, TreeRow, localized,
 };
 
 use super::crush::{Level, ONE};
@@ -140,7 +140,11 @@ pub(super) fn osd_view(daemon: &Osd, status: &NodeStatus, detail: Detail) -> Nod
     view.items.push(Item::Table { label: "ceph-states", rows: daemon.groups.iter().map(row).collect() });
     if status.up {
         let leases = daemon.groups.values().filter_map(Pg::primary).map(|primary| primary.lease).min();
-        view.items.extend(leases.map(|lease| Item::Interval { label: "ceph-lease", start: status.elapsed.min(lease), end: lease }));
+        view.items.extend(leases.map(|lease| Item::Interval {
+            label: "ceph-lease",
+            start: status.elapsed.min(lease),
+            end: lease,
+        }));
     }
     view
 }
@@ -311,7 +315,11 @@ impl Overview for Member {
             let lanes = [("down", !state.up), ("out", !state.is_in())];
             let name = || format!("n{}", osd + 1);
             view.bands.extend(
-                lanes.into_iter().filter(|(_, is_shown)| *is_shown).map(|(lane, _)| LaneBand { lane, label: name(), hue: osd + 1 }),
+                lanes.into_iter().filter(|(_, is_shown)| *is_shown).map(|(lane, _)| LaneBand {
+                    lane,
+                    label: name(),
+                    hue: osd + 1,
+                }),
             );
         }
         let misrouted = cluster.osds.iter().map(|osd| osd.misrouted).sum::<u64>();
@@ -328,7 +336,14 @@ impl Overview for Member {
         let (key, map) = (names::parse_key(key), cluster.maps.last());
         let group = plan.group(key);
         let (up_set, acting) = (map.up(group), map.acting(group));
-        let hash = vec![HashStep { label: "ceph-hash", value: format!("{:#010x}", hash::object_hash(names::raw_key(key).as_bytes())) }, HashStep { label: "ceph-group", value: pg_name(group) }, HashStep { label: "ceph-crush", value: osd_names(&up_set) }];
+        let hash = vec![
+            HashStep {
+                label: "ceph-hash",
+                value: format!("{:#010x}", hash::object_hash(names::raw_key(key).as_bytes())),
+            },
+            HashStep { label: "ceph-group", value: pg_name(group) },
+            HashStep { label: "ceph-crush", value: osd_names(&up_set) },
+        ];
         let owner = acting.first().copied();
         let way = match owner {
             Some(owner) => Text::new("ceph-way").with("epoch", map.epoch).with("owner", NodeId(owner)),

@@ -51,7 +51,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
-use netsplit_parts::record::{ServerCount, Algorithm, Invariant, Setup, Start, System};
+use netsplit_parts::record::{Algorithm, Invariant, ServerCount, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
 /// Everything that this crate registers.

@@ -2,7 +2,9 @@
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{LaneBand, TableRow, Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, Item, LaneBand, Mark, NodeView, StoredData, TableRow, localized,
+};
 
 use super::{Master, Member, Server, scene};
 use netsplit_parts::client::Client;
@@ -57,8 +59,11 @@ pub(super) fn server(server: &Server, detail: Detail) -> NodeView {
     if detail == Detail::Full {
         view.items.push(Item::fact("chain-epoch", server.plan.epoch.to_string()));
         view.items.push(Item::fact("chain-asked", server.asked.to_string()));
-        let values =
-            state.store.iter().map(|(key, value)| TableRow { name: names::format_key(key), value: names::format_value(value), hue: 0 });
+        let values = state.store.iter().map(|(key, value)| TableRow {
+            name: names::format_key(key),
+            value: names::format_value(value),
+            hue: 0,
+        });
         view.items.push(Item::Table { label: "values", rows: values.collect() });
     }
     view

@@ -25,7 +25,7 @@ use std::rc::Rc;
 use netsplit_parts::declare::{count, duration};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::node_roles::SERVER;
-use netsplit_parts::record::{ServerCount, Algorithm, Hues, SHARDING, Setup, System, Uses};
+use netsplit_parts::record::{Algorithm, Hues, SHARDING, ServerCount, Setup, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::Cluster;
 use netsplit_sim::network::Transport;

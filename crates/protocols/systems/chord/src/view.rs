@@ -3,7 +3,7 @@
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::measures;
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{TableRow, Body, ClusterView, Detail, Item, NodeView, Remedy, Text};
+use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, Remedy, TableRow, Text};
 
 use crate::capabilities::REBUILD_RING;
 use crate::identifiers::{Id, name};
@@ -47,8 +47,11 @@ pub(crate) fn node(peer: &Peer, status: &NodeStatus, detail: Detail) -> NodeView
     view.items.push(Item::fact("chord-predecessor", names(table.predecessor.as_slice())));
     if detail == Detail::Full {
         let fingers = table.fingers.iter().enumerate();
-        let rows =
-            fingers.map(|(index, finger)| TableRow { name: finger_heading(table.id, index), value: names(finger.as_slice()), hue: 0 });
+        let rows = fingers.map(|(index, finger)| TableRow {
+            name: finger_heading(table.id, index),
+            value: names(finger.as_slice()),
+            hue: 0,
+        });
         view.items.push(Item::Table { label: "chord-fingers", rows: rows.collect() });
     }
     view

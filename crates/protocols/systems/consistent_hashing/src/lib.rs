@@ -47,7 +47,9 @@ use netsplit_parts::declare::{concat_kinds, count, duration, switch};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{ServerCount, FormerMessage, Algorithm, Hues, Invariant, SHARDING, Setup, Start, System};
+use netsplit_parts::record::{
+    Algorithm, FormerMessage, Hues, Invariant, SHARDING, ServerCount, Setup, Start, System,
+};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use ownership::Rings;
 

@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use netsplit_sim::small::{Map, Set};
 
-use netsplit_parts::hashing::{RingPoint, Ring, ring_position};
+use netsplit_parts::hashing::{Ring, ring_position};
 
 /// The first preloaded key. Preloaded keys give rebalancing data to move, and clients never use them.
 pub(super) const FIRST_PRELOADED_KEY: u64 = 1 << 40;

@@ -122,10 +122,11 @@ impl Shard {
         let arc = self.ownership.rings.arc(op.key);
         if hops == 0 && RequestLog::covers(op.key) {
             let log = &mut self.entered_requests;
-let tracked = RequestId { key: op.key, id: op.number };
+            let tracked = RequestId { key: op.key, id: op.number };
             log.begin(
                 tracked,
-                request.client, NodeId(self.ownership.me),
+                request.client,
+                NodeId(self.ownership.me),
                 RequestKind::Other,
                 ctx.time_for_scene(),
             );

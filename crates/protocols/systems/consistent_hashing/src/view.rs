@@ -3,16 +3,16 @@
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
-use netsplit_sim::view::{LaneBand, HashStep, TableRow, 
-    Body, ClusterView, Detail, Item, KeyLocation, KeyMovement, Mark, NodeView, Partitioning, RingArc,
-    ServerShare, StoredData, Text, localized,
+use netsplit_sim::view::{
+    Body, ClusterView, Detail, HashStep, Item, KeyLocation, KeyMovement, LaneBand, Mark, NodeView,
+    Partitioning, RingArc, ServerShare, StoredData, TableRow, Text, localized,
 };
 
 use super::ownership::{FIRST_PRELOADED_KEY, OwnershipRecord, Rings};
 use super::server::Shard;
-use netsplit_parts::hashing::RingPoint;
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, share};
+use netsplit_parts::hashing::RingPoint;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
 use netsplit_parts::names;
@@ -58,7 +58,11 @@ pub(super) fn shard(shard: &Shard, status: &NodeStatus, detail: Detail) -> NodeV
         view.items.push(Item::fact("ring-orphans", shard.orphaned_keys.to_string()));
         let rows =
             shard.items.iter().take_while(|(key, _)| **key < FIRST_PRELOADED_KEY).map(|(key, value)| {
-                TableRow { name: names::format_key(*key), value: names::format_value(*value), hue: shard.ownership.owner(shard.ownership.rings.arc(*key)) + 1 }
+                TableRow {
+                    name: names::format_key(*key),
+                    value: names::format_value(*value),
+                    hue: shard.ownership.owner(shard.ownership.rings.arc(*key)) + 1,
+                }
             });
         view.items.push(Item::Table { label: "values", rows: rows.collect() });
     }
@@ -140,7 +144,11 @@ impl Overview for Shard {
             .map(|(_, server)| server.ownership.me)
             .collect();
         let members = rings.members + u32::from(joined);
-        view.bands.push(LaneBand { lane: "members", label: localized("phrase-shards", &[("number", &(members - departed.len() as u32))]), hue: 0 });
+        view.bands.push(LaneBand {
+            lane: "members",
+            label: localized("phrase-shards", &[("number", &(members - departed.len() as u32))]),
+            hue: 0,
+        });
         // Going from n to n - 1 servers, hash mod N leaves only one in n of the unmoved keys in place.
         let (mut moved, mut modulo) =
             if joined { (rings.moved_share, rings.modulo_share) } else { (0.0, 0.0) };

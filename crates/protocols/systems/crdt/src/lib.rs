@@ -63,8 +63,9 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::{Model, Object, ReplicatedType};
-use netsplit_parts::record::{ServerCount, 
-    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, Needs, REPLICATION, Setup, Start, System, Uses,
+use netsplit_parts::record::{
+    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, Needs, REPLICATION, ServerCount, Setup, Start, System,
+    Uses,
 };
 
 /// Everything that this crate registers.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::draw::{self, Purpose};
-use netsplit_sim::history::{Conditional, Cause, Function, Operation};
+use netsplit_sim::history::{Cause, Conditional, Function, Operation};
 use netsplit_sim::node::{Ctx, Message as _, Node, NodeId, NodeStatus};
 use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;

@@ -3,8 +3,9 @@
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::{Map, Set};
-use netsplit_sim::view::{LaneBand, PeerState, TableRow, 
-    Body, Cell, ClusterView, Detail, Item, NodeView, StoredData as Held, TreeRow, localized,
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, Item, LaneBand, NodeView, PeerState, StoredData as Held, TableRow,
+    TreeRow, localized,
 };
 
 use super::clock::{Dot, SITES};
@@ -186,18 +187,24 @@ pub(super) fn replica(replica: &Replica, status: &NodeStatus, detail: Detail) ->
 
 fn add_full_detail(replica: &Replica, status: &NodeStatus, view: &mut NodeView) {
     let vector = replica.durable.state.seen.vector();
-    let seen = (0..replica.sites).map(|site| PeerState { node: site, state: vector[site as usize].to_string(), hue: site + 1 });
+    let seen = (0..replica.sites).map(|site| PeerState {
+        node: site,
+        state: vector[site as usize].to_string(),
+        hue: site + 1,
+    });
     view.items.push(Item::Matrix { label: "crdt-vector", peers: seen.collect() });
     let acked_and_total = |site: u32| match replica.config.by {
         ReplicationMode::Delta => (replica.deltas.acked_by(site), replica.durable.count),
         _ => (replica.cast.acked_by(site), vector[replica.me as usize]),
     };
     if status.up && replica.config.by != ReplicationMode::State {
-        let row = |site: u32| {
-            PeerState { node: site, state: localized(
-                    "phrase-part-of-total",
-                    &[("part", &acked_and_total(site).0), ("total", &acked_and_total(site).1)],
-                ), hue: site + 1 }
+        let row = |site: u32| PeerState {
+            node: site,
+            state: localized(
+                "phrase-part-of-total",
+                &[("part", &acked_and_total(site).0), ("total", &acked_and_total(site).1)],
+            ),
+            hue: site + 1,
         };
         view.items.push(Item::Matrix { label: "crdt-acks", peers: replica.others().map(row).collect() });
     }
@@ -241,7 +248,11 @@ impl Overview for Replica {
             sent: sent as f64 / 1000.0,
         };
         ClusterView {
-            bands: vec![LaneBand { lane: "agreement", label: localized(label, &[]), hue: if divergent_keys == 0 { 3 } else { 2 } }],
+            bands: vec![LaneBand {
+                lane: "agreement",
+                label: localized(label, &[]),
+                hue: if divergent_keys == 0 { 3 } else { 2 },
+            }],
             values: measured.values(),
             ..ClusterView::default()
         }

@@ -34,7 +34,7 @@ use netsplit_parts::build_on_demand;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{ServerCount, Algorithm, Invariant, Needs, Pattern, System, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, Needs, Pattern, ServerCount, System, Uses};
 use netsplit_sim::declare::{ActionKind, Layout, NodeRole};
 
 pub use build::{BuiltMember, build};

@@ -7,7 +7,7 @@ use netsplit_sim::scene::{
     Board, Chip, Column, Counter, Fill, Group, Header, Note, Row, Scene, Table, Tone, count, duration,
 };
 use netsplit_sim::text;
-use netsplit_sim::view::{LaneBand, ClusterView};
+use netsplit_sim::view::{ClusterView, LaneBand};
 
 use crate::ledger::Finding;
 use crate::report::{PartStats, Run};
@@ -65,7 +65,11 @@ pub(crate) fn overview(run: &Run<'_>) -> ClusterView {
         values.push(("dead_letters", failed.iter().map(|it| it.dead_lettered).sum::<u64>() as f64));
         values.push(("dropped_messages", failed.iter().map(|it| it.dropped).sum::<u64>() as f64));
     }
-    let band = |part: usize| LaneBand { lane: "bottleneck", label: run.design().parts[part].title.clone(), hue: part as u32 + 1 };
+    let band = |part: usize| LaneBand {
+        lane: "bottleneck",
+        label: run.design().parts[part].title.clone(),
+        hue: part as u32 + 1,
+    };
     // The band takes a diagnosis for each sample, and only a run that is traced has its timeline drawn.
     let bottleneck = run.ledger().keeps_traces.then(|| run.bottleneck().part).flatten();
     ClusterView { values, bands: Vec::from_iter(bottleneck.map(band)), ..ClusterView::default() }

@@ -4,7 +4,7 @@
 
 use netsplit_parts::keyhash::kafka_partition;
 use netsplit_parts::names::raw_key;
-use netsplit_parts::record::{ServerCount, Algorithm};
+use netsplit_parts::record::{Algorithm, ServerCount};
 use netsplit_parts::workload::Workload;
 use netsplit_sim::declare::{Param, Settings, Value};
 use netsplit_sim::time::{MICROSECOND, Nanos};
@@ -40,7 +40,12 @@ pub struct PartKind {
 
 /// The kinds of part that this crate simulates.
 pub static PART_KINDS: &[PartKind] = &[
-    PartKind { category: Category::Users, nodes: ServerCount { min: 1, max: 20, default: 1 }, prefix: "c", params: UsersConfig::TABLE },
+    PartKind {
+        category: Category::Users,
+        nodes: ServerCount { min: 1, max: 20, default: 1 },
+        prefix: "c",
+        params: UsersConfig::TABLE,
+    },
     PartKind {
         category: Category::Service,
         nodes: ServerCount { min: 1, max: MAX_INSTANCES, default: 2 },
@@ -53,8 +58,18 @@ pub static PART_KINDS: &[PartKind] = &[
         prefix: "n",
         params: CacheConfig::TABLE,
     },
-    PartKind { category: Category::Cdn, nodes: ServerCount { min: 1, max: 50, default: 2 }, prefix: "n", params: CdnConfig::TABLE },
-    PartKind { category: Category::Api, nodes: ServerCount { min: 1, max: 1, default: 1 }, prefix: "n", params: ApiConfig::TABLE },
+    PartKind {
+        category: Category::Cdn,
+        nodes: ServerCount { min: 1, max: 50, default: 2 },
+        prefix: "n",
+        params: CdnConfig::TABLE,
+    },
+    PartKind {
+        category: Category::Api,
+        nodes: ServerCount { min: 1, max: 1, default: 1 },
+        prefix: "n",
+        params: ApiConfig::TABLE,
+    },
     PartKind {
         category: Category::GlobalBalancer,
         nodes: ServerCount { min: 1, max: 20, default: 2 },

@@ -22,7 +22,7 @@ use netsplit_parts::host::hosted_cluster;
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{ServerCount, Algorithm, Invariant, OPERATIONS, Setup, System, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, OPERATIONS, ServerCount, Setup, System, Uses};
 use netsplit_parts::{build_on_demand, parameters};
 use netsplit_sim::declare::{ActionKind, Aspect, Condition, NodeRole, Promise, Settings};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};

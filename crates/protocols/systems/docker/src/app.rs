@@ -4,8 +4,8 @@
 //! unless it is configured to reconnect. `migrate` needs `db` for as long as it runs.
 
 use netsplit_parts::client::{Answer, Request};
-use netsplit_sim::telemetry::EndpointNames;
 use netsplit_sim::history::Cause;
+use netsplit_sim::telemetry::EndpointNames;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
 use crate::container::{EXIT_ERROR, Process, Service};
@@ -17,7 +17,10 @@ const SHUTDOWN_TIME: Nanos = 200 * MILLISECOND;
 const METRICS_ENDPOINT: u64 = 0;
 
 fn expose_metrics(ctx: &mut Context<'_>) {
-    ctx.expose(METRICS_ENDPOINT, || EndpointNames { job: Service::Web.name().to_owned(), instance: Service::Web.name().to_owned() });
+    ctx.expose(METRICS_ENDPOINT, || EndpointNames {
+        job: Service::Web.name().to_owned(),
+        instance: Service::Web.name().to_owned(),
+    });
 }
 
 /// Makes `web` a scrape target, which is down until it listens.

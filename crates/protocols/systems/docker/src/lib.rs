@@ -27,7 +27,7 @@ use netsplit_parts::host::hosted_cluster;
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{ServerCount, Algorithm, Hues, OPERATIONS, Setup, Start, System, Uses};
+use netsplit_parts::record::{Algorithm, Hues, OPERATIONS, ServerCount, Setup, Start, System, Uses};
 use netsplit_sim::declare::{NodeRole, Value};
 use netsplit_sim::{NodeId, Simulation};
 

@@ -6,7 +6,7 @@ use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{LaneBand, TableRow, Body, ClusterView, Detail, Item, NodeView, localized};
+use netsplit_sim::view::{Body, ClusterView, Detail, Item, LaneBand, NodeView, TableRow, localized};
 
 use crate::container::{Container, Health, Process, Service, State, Status};
 use crate::daemon::Daemon;
@@ -72,12 +72,15 @@ pub(crate) fn host(host: &Host, status: &NodeStatus, detail: Detail) -> NodeView
     view.caption = localized("phrase-docker-running", &[("count", &host.running_count())]);
     view.items.push(Item::fact("docker-restarts", host.restart_count().to_string()));
     if detail == Detail::Full {
-        let rows = host
-            .config
-            .services()
-            .iter()
-            .map(|service| TableRow { name: service.name().to_owned(), value: ps_status(&host.containers[*service]), hue: 0 });
-        view.items.push(Item::Table { label: if status.up { "docker-ps" } else { "docker-saved" }, rows: rows.collect() });
+        let rows = host.config.services().iter().map(|service| TableRow {
+            name: service.name().to_owned(),
+            value: ps_status(&host.containers[*service]),
+            hue: 0,
+        });
+        view.items.push(Item::Table {
+            label: if status.up { "docker-ps" } else { "docker-saved" },
+            rows: rows.collect(),
+        });
     }
     view
 }
@@ -93,7 +96,10 @@ impl Overview for Host {
         };
         // A crashed host is already on the timeline as a fault.
         let failures = if is_up[node] { host.failures() } else { Vec::new() };
-        let bands = failures.into_iter().map(|label| LaneBand { lane: FAILURE_LANE, label, hue: FAILURE_HUE }).collect();
+        let bands = failures
+            .into_iter()
+            .map(|label| LaneBand { lane: FAILURE_LANE, label, hue: FAILURE_HUE })
+            .collect();
         ClusterView { bands, values: metrics.values(), remedy: host.remedy(), ..ClusterView::default() }
     }
 

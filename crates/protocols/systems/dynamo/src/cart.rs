@@ -4,7 +4,7 @@
 //! context. The merge is a union, so an added item is never lost, but a deleted one may come back.
 
 use netsplit_sim::draw::{self, Purpose};
-use netsplit_sim::history::{Conditional, Cause, Function};
+use netsplit_sim::history::{Cause, Conditional, Function};
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::Nanos;
 
@@ -206,7 +206,9 @@ impl Server {
         }
         let is_removal = pending.request.operation.function == Function::Remove;
         let answer = match outcome {
-            PutOutcome::Done => Answer::Ok(Conditional::applied_if(pending.was_in_cart).encode().filter(|_| is_removal)),
+            PutOutcome::Done => {
+                Answer::Ok(Conditional::applied_if(pending.was_in_cart).encode().filter(|_| is_removal))
+            }
             PutOutcome::Refused => Answer::Refused(Cause::Unavailable),
             PutOutcome::Unknown => Answer::Unknown(Cause::Timeout),
         };

@@ -450,7 +450,9 @@ impl Server {
             let requests = &self.in_flight;
             let is_current =
                 |id, timeouts| requests.get(&id).is_some_and(|pending| pending.timeouts == timeouts);
-            let Some(ExpiredAttempt { number: id, .. }) = self.deadlines.pop_due(now, is_current) else { break };
+            let Some(ExpiredAttempt { number: id, .. }) = self.deadlines.pop_due(now, is_current) else {
+                break;
+            };
             let Some(pending) = self.in_flight.get_mut(&id) else { continue };
             pending.timeouts += 1;
             let silent: Vec<NodeId> = match &pending.state {

@@ -60,9 +60,9 @@ use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Hosted, library_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{ServerCount, 
-    Algorithm, Cap, EVENTUAL_CONSISTENCY, Hues, Invariant, Needs, REPLICATION, SHARDING, Setup, Start,
-    System, Uses,
+use netsplit_parts::record::{
+    Algorithm, Cap, EVENTUAL_CONSISTENCY, Hues, Invariant, Needs, REPLICATION, SHARDING, ServerCount, Setup,
+    Start, System, Uses,
 };
 
 /// Everything that this crate registers.

@@ -151,7 +151,11 @@ impl Server {
         for depth in 1..=DEPTH {
             let middle = range.start.wrapping_add((merkle::size(&range) / 2) as u64);
             let half = RingRange { start: range.start, end: middle };
-            range = if merkle::contains(&half, position) { half } else { RingRange { start: middle, end: range.end } };
+            range = if merkle::contains(&half, position) {
+                half
+            } else {
+                RingRange { start: middle, end: range.end }
+            };
             rows.push(row(depth, format!("{:04x}…{:04x}", range.start >> 48, range.end >> 48)));
         }
         let in_leaf =

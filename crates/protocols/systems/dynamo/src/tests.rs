@@ -130,7 +130,10 @@ fn requests_take_as_long_as_their_quorum() {
                     for to in 0..=client {
                         let latency = Distribution::Constant(link_delay(from, to));
                         setup.network.profiles.push(Profile::new(latency, Transport::Stream));
-                        setup.network.by_link.insert(DirectedLink { from, to }, setup.network.profiles.len() as u16 - 1);
+                        setup
+                            .network
+                            .by_link
+                            .insert(DirectedLink { from, to }, setup.network.profiles.len() as u16 - 1);
                     }
                 }
                 let mut sim = engine::monitored(cluster(&setup));

@@ -3,19 +3,19 @@
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
-use netsplit_sim::view::{LaneBand, HashStep, PeerState, TableRow, 
-    Body, Cell, ClusterView, Detail, Item, KeyLocation, NodeView, Partitioning, ServerShare, StoredData,
-    Text, localized,
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, HashStep, Item, KeyLocation, LaneBand, NodeView, Partitioning,
+    PeerState, ServerShare, StoredData, TableRow, Text, localized,
 };
 
 use super::ring::{Ring, ring_position};
 use super::server::Server;
 use super::version::{Versions, digest_of, format_clock, union, visible_items};
-use netsplit_parts::shard_map::SlotOwner;
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
+use netsplit_parts::shard_map::SlotOwner;
 use netsplit_parts::{names, shard_map};
 
 measures! {
@@ -104,10 +104,15 @@ pub(super) fn node_view(server: &Server, status: &NodeStatus, detail: Detail) ->
         view.items.push(Item::fact("dynamo-carts", objects.len().to_string()));
     }
     if !server.store.hints.is_empty() {
-        let hint = |((home, key), versions): (&(u32, u64), &Versions)| {
-            TableRow { name: format!("n{}", home + 1), value: names::format_key(*key), hue: hue(versions) }
+        let hint = |((home, key), versions): (&(u32, u64), &Versions)| TableRow {
+            name: format!("n{}", home + 1),
+            value: names::format_key(*key),
+            hue: hue(versions),
         };
-        view.items.push(Item::Table { label: "dynamo-hints", rows: server.store.hints.iter().take(8).map(hint).collect() });
+        view.items.push(Item::Table {
+            label: "dynamo-hints",
+            rows: server.store.hints.iter().take(8).map(hint).collect(),
+        });
     }
     if detail < Detail::Full {
         return view;
@@ -211,7 +216,8 @@ impl Overview for Server {
             requests: node.coordinated_requests,
         };
         let members = storage_nodes().filter(|(index, _)| ring.members.contains(&(*index as u32)));
-        let owners: Vec<_> = ring.owners.iter().map(|owner| Some(SlotOwner { owner: *owner, moving_from: None })).collect();
+        let owners: Vec<_> =
+            ring.owners.iter().map(|owner| Some(SlotOwner { owner: *owner, moving_from: None })).collect();
         ClusterView {
             bands: vec![LaneBand { lane: "agreement", label: localized(label, &[]), hue }],
             values: measured.values(),
@@ -258,7 +264,10 @@ impl Overview for Server {
         Some(KeyLocation {
             hash: vec![
                 HashStep { label: "dynamo-md5", value: format!("{position:016x}…") },
-                HashStep { label: "dynamo-partition", value: format!("{} of {}", partition + 1, ring.owners.len()) },
+                HashStep {
+                    label: "dynamo-partition",
+                    value: format!("{} of {}", partition + 1, ring.owners.len()),
+                },
             ],
             ring_position: Some((position >> 32) as u32),
             owner: homes.next(),

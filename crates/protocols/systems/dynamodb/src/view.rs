@@ -2,9 +2,9 @@
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::time::{MILLISECOND, Nanos};
-use netsplit_sim::view::{LaneBand, PeerState, HashStep, TableRow, 
-    Body, Cell, ClusterView, Detail, Item, KeyLocation, KeyRange, Mark, NodeView, Partitioning, ServerShare,
-    Text, localized,
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, HashStep, Item, KeyLocation, KeyRange, LaneBand, Mark, NodeView,
+    Partitioning, PeerState, ServerShare, TableRow, Text, localized,
 };
 
 use super::directory::Directory;
@@ -119,12 +119,24 @@ fn add_timers(server: &Server, first: Option<&Replica>, now: Nanos, view: &mut N
     if let Some(first) = first {
         let end = first.lease_end(layout).min(now + layout.config.lease);
         if first.old_lease_end > now {
-            view.items.push(Item::Timer { label: "dynamodb-wait", remaining: first.old_lease_end - now, total: layout.config.lease });
+            view.items.push(Item::Timer {
+                label: "dynamodb-wait",
+                remaining: first.old_lease_end - now,
+                total: layout.config.lease,
+            });
         } else {
-            view.items.push(Item::Timer { label: "dynamodb-lease", remaining: end.saturating_sub(now), total: layout.config.lease });
+            view.items.push(Item::Timer {
+                label: "dynamodb-lease",
+                remaining: end.saturating_sub(now),
+                total: layout.config.lease,
+            });
         }
         if end > now {
-            view.items.push(Item::Interval { label: "dynamodb-leads", start: end.saturating_sub(layout.config.usable_lease()), end });
+            view.items.push(Item::Interval {
+                label: "dynamodb-leads",
+                start: end.saturating_sub(layout.config.usable_lease()),
+                end,
+            });
         }
         let used = first.meter.last(now) / 2;
         view.items.push(Item::fact(
@@ -172,7 +184,8 @@ fn add_details(server: &Server, node_status: &NodeStatus, view: &mut NodeView) {
         );
         TableRow { name: layout.name(replica.partition), value: state, hue: replica.partition + 1 }
     };
-    view.items.push(Item::Table { label: "dynamodb-partitions", rows: server.replicas.iter().map(row).collect() });
+    view.items
+        .push(Item::Table { label: "dynamodb-partitions", rows: server.replicas.iter().map(row).collect() });
     if !node_status.up {
         return;
     }
@@ -180,10 +193,14 @@ fn add_details(server: &Server, node_status: &NodeStatus, view: &mut NodeView) {
     let rows = peers.flat_map(|(replica, leader_state)| {
         leader_state.peers.iter().map(move |(node, peer)| {
             let behind = replica.core.decided().saturating_sub(peer.grant.decided);
-            PeerState { node: node.0, state: localized(
+            PeerState {
+                node: node.0,
+                state: localized(
                     "phrase-replica-lag",
                     &[("partition", &layout.name(replica.partition)), ("lag", &behind)],
-                ), hue: replica.partition + 1 }
+                ),
+                hue: replica.partition + 1,
+            }
         })
     });
     view.items.push(Item::Matrix { label: "dynamodb-peers", peers: rows.collect() });
@@ -200,7 +217,11 @@ fn add_details(server: &Server, node_status: &NodeStatus, view: &mut NodeView) {
                 "phrase-stream-progress",
                 &[("sent", &link.last_sent), ("received", &link.confirmed)],
             );
-            TableRow { name: format!("{} to {to}", layout.name(replica.partition)), value: state, hue: replica.partition + 1 }
+            TableRow {
+                name: format!("{} to {to}", layout.name(replica.partition)),
+                value: state,
+                hue: replica.partition + 1,
+            }
         })
     });
     view.items.push(Item::Table { label: "dynamodb-links", rows: rows.collect() });
@@ -219,16 +240,17 @@ fn add_details(server: &Server, node_status: &NodeStatus, view: &mut NodeView) {
                 value => value.unwrap_or_else(|| localized("phrase-deleted", &[])),
             };
             let index = if Some(replica.partition) == layout.index() { " (index)" } else { "" };
-            TableRow { name: format!("{}{index}", names::format_key(*key)), value, hue: replica.partition + 1 }
+            TableRow {
+                name: format!("{}{index}", names::format_key(*key)),
+                value,
+                hue: replica.partition + 1,
+            }
         })
     });
     view.items.push(Item::Table { label: "values", rows: items.collect() });
 }
 
-fn map_rows<'a>(
-    map: impl Iterator<Item = (&'a u32, &'a Entry)>,
-    layout: &Layout,
-) -> Vec<TableRow> {
+fn map_rows<'a>(map: impl Iterator<Item = (&'a u32, &'a Entry)>, layout: &Layout) -> Vec<TableRow> {
     let name = |node: NodeId| {
         let (role, role_index) = layout.role(node);
         format!("{}{}", super::DYNAMODB.roles[usize::from(role)].prefix, role_index + 1)
@@ -258,7 +280,8 @@ pub(super) fn router(router: &Router, detail: Detail) -> NodeView {
         view.items.push(Item::fact("dynamodb-refused", router.throttled.to_string()));
     }
     if detail == Detail::Full {
-        view.items.push(Item::Table { label: "dynamodb-map", rows: map_rows(router.map.iter(), &router.layout) });
+        view.items
+            .push(Item::Table { label: "dynamodb-map", rows: map_rows(router.map.iter(), &router.layout) });
     }
     view
 }
@@ -271,7 +294,10 @@ pub(super) fn directory(directory: &Directory, detail: Detail) -> NodeView {
             &[("write", &(directory.level[1] / 2)), ("read", &(directory.level[0] / 2))],
         );
         view.items.push(Item::fact("dynamodb-capacity", remaining));
-        view.items.push(Item::Table { label: "dynamodb-map", rows: map_rows(directory.map.iter(), &directory.layout) });
+        view.items.push(Item::Table {
+            label: "dynamodb-map",
+            rows: map_rows(directory.map.iter(), &directory.layout),
+        });
     }
     view
 }

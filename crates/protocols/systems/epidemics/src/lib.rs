@@ -46,8 +46,9 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{ServerCount, 
-    Algorithm, EVENTUAL_CONSISTENCY, Invariant, Needs, Plot, REPLICATION, Setup, Start, System, Uses,
+use netsplit_parts::record::{
+    Algorithm, EVENTUAL_CONSISTENCY, Invariant, Needs, Plot, REPLICATION, ServerCount, Setup, Start, System,
+    Uses,
 };
 use netsplit_parts::{build_on_demand, choices, parameters};
 
@@ -104,7 +105,7 @@ const RESIDUE_PLOT: Plot = Plot {
     id: "missed",
     x_series: "copies",
     y_series: "told",
- y_fraction: |percent_reached| 1.0 - percent_reached / 100.0,
+    y_fraction: |percent_reached| 1.0 - percent_reached / 100.0,
     theory: |copies| math::exp(-copies),
 };
 

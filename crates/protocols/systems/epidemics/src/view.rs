@@ -3,7 +3,9 @@
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::time::MILLISECOND;
-use netsplit_sim::view::{TableRow, Body, ClusterView, Detail, Dot, Item as ViewItem, NodeView, StoredData, localized};
+use netsplit_sim::view::{
+    Body, ClusterView, Detail, Dot, Item as ViewItem, NodeView, StoredData, TableRow, localized,
+};
 
 use super::items::Item;
 use super::message::VersionedValue;
@@ -77,7 +79,11 @@ pub(super) fn site(site: &Site, status: &NodeStatus, detail: Detail) -> NodeView
                     ("misses", &item.hot.map_or(0, |hot| hot.count)),
                 ],
             );
-            TableRow { name: names::format_key(*key), value: description, hue: if item.hot.is_some() { HAS_DATA_HUE } else { 0 } }
+            TableRow {
+                name: names::format_key(*key),
+                value: description,
+                hue: if item.hot.is_some() { HAS_DATA_HUE } else { 0 },
+            }
         };
         view.items.push(ViewItem::Table { label: "values", rows: site.items.iter().map(row).collect() });
     }

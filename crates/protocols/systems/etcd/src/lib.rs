@@ -23,8 +23,8 @@ mod watch;
 
 use std::sync::Arc;
 
-use netsplit_sim::core::KeepaliveTimeout;
 use netsplit_sim::Cluster;
+use netsplit_sim::core::KeepaliveTimeout;
 use netsplit_sim::declare::{ActionKind, NodeRole, Param, Value};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::SECOND;
@@ -127,7 +127,9 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     for (role, prefix, count) in [(1, "w", shared.watchers), (2, "p", shared.contenders)] {
         for index in 0..count as usize {
             let mut meta = setup.meta(format!("{prefix}{}", index + 1), role);
-            meta.keepalive_timeouts = Vec::from_iter(max_silence.map(|silence| KeepaliveTimeout { peer_role: 0, timeout: silence }));
+            meta.keepalive_timeouts = Vec::from_iter(
+                max_silence.map(|silence| KeepaliveTimeout { peer_role: 0, timeout: silence }),
+            );
             let session = Session::new(index, role == 2, Arc::clone(&config));
             nodes.push((meta, Member::Session(Box::new(session))));
         }

@@ -349,13 +349,21 @@ impl Session {
                     self.give_up_lease(ctx);
                 }
             }
-            SessionMessage::WatchEvents { watch: watch_id, after, through: until, events } if watch_id == self.watch_id => {
+            SessionMessage::WatchEvents { watch: watch_id, after, through: until, events }
+                if watch_id == self.watch_id =>
+            {
                 self.last_heard = ctx.elapsed();
                 self.handle_events(after, until, events, ctx);
             }
             // The member has canceled the watch because it cannot serve it.
-            SessionMessage::Compacted { watch: watch_id, compact_revision: 0 } if watch_id == self.watch_id => self.switch_server(ctx),
-            SessionMessage::Compacted { watch: watch_id, compact_revision: revision } if watch_id == self.watch_id => {
+            SessionMessage::Compacted { watch: watch_id, compact_revision: 0 }
+                if watch_id == self.watch_id =>
+            {
+                self.switch_server(ctx)
+            }
+            SessionMessage::Compacted { watch: watch_id, compact_revision: revision }
+                if watch_id == self.watch_id =>
+            {
                 self.last_heard = ctx.elapsed();
                 self.compacted += 1;
                 let seen = self.revision;

@@ -3,7 +3,7 @@
 use netsplit_sim::history::Function;
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{LaneBand, TableRow, Body, ClusterView, Detail, Item, Mark, NodeView, StoredData};
+use netsplit_sim::view::{Body, ClusterView, Detail, Item, LaneBand, Mark, NodeView, StoredData, TableRow};
 
 use super::Member;
 use super::session::{Session, Step};
@@ -115,7 +115,11 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
     view.items.push(Item::Table { label: "etcd-leases", rows: rows.collect() });
     let rows = store.keys.iter().map(|(key, entry)| {
         let revisions = format!("{}, {}, {}", entry.create_revision, entry.mod_revision, entry.version);
-        TableRow { name: key_name(*key), value: format!("{} ({revisions})", names::format_value(entry.value)), hue: 0 }
+        TableRow {
+            name: key_name(*key),
+            value: format!("{} ({revisions})", names::format_value(entry.value)),
+            hue: 0,
+        }
     });
     view.items.push(Item::Table { label: "etcd-keys", rows: rows.collect() });
     let rows = store.since(store.revision.saturating_sub(HISTORY_ROWS)).map(|event| {
@@ -133,7 +137,11 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
 
 fn add_log_table(server: &Server, view: &mut NodeView) {
     let rows = views::visible_entries(&server.replica);
-    let rows = rows.map(|(index, entry)| TableRow { name: index.to_string(), value: describe_entry(entry), hue: entry.term as u32 });
+    let rows = rows.map(|(index, entry)| TableRow {
+        name: index.to_string(),
+        value: describe_entry(entry),
+        hue: entry.term as u32,
+    });
     view.items.push(Item::Table { label: "log", rows: rows.collect() });
 }
 
@@ -189,7 +197,11 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
         compacted_watches += session.compacted;
         if session.holds {
             holders += 1;
-            view.bands.push(LaneBand { lane: "holders", label: format!("p{}", at + 1 - first_contender), hue: session.held as u32 });
+            view.bands.push(LaneBand {
+                lane: "holders",
+                label: format!("p{}", at + 1 - first_contender),
+                hue: session.held as u32,
+            });
         }
     }
     let latest = servers.iter().filter(|(at, _)| up[*at]).max_by_key(|(_, server)| server.applied);

@@ -58,6 +58,9 @@ const TOPIC_PARAMS: &[&str] = &[
 ///
 /// Flink itself warns about the settings of a restart strategy that is not in effect.
 const IGNORED_PARAMS: &[Rule] = &[
-    ("window allowed_lateness out_of_orderness idle_timeout", Is { setting: "aggregation", values: "running" }),
+    (
+        "window allowed_lateness out_of_orderness idle_timeout",
+        Is { setting: "aggregation", values: "running" },
+    ),
     ("unaligned checkpoint_timeout tolerable_failures snapshot_time", Off("checkpoint_interval")),
 ];

@@ -41,7 +41,7 @@ use netsplit_parts::build_on_demand;
 use netsplit_parts::connector::Topics;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{ServerCount, Algorithm, DATA_PROCESSING, Hues, Setup, Start, System, Uses};
+use netsplit_parts::record::{Algorithm, DATA_PROCESSING, Hues, ServerCount, Setup, Start, System, Uses};
 use netsplit_sim::declare::{ActionKind, Layout, NodeRole, Value};
 use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, Simulation};

@@ -4,7 +4,9 @@ use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::measures;
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::view::{TableRow, LaneBand, PeerState, Body, ClusterView, Detail, Item, NodeView, Remedy, Text, localized};
+use netsplit_sim::view::{
+    Body, ClusterView, Detail, Item, LaneBand, NodeView, PeerState, Remedy, TableRow, Text, localized,
+};
 
 use crate::job_manager::{JobManager, JobState, SUBMIT_JOB, SlotState};
 use crate::log::Log;
@@ -218,6 +220,8 @@ fn describe_store(view: &mut NodeView, ledger: &Ledger) {
     view.items.push(Item::fact("flink-pending", ledger.pending().to_string()));
     view.items.push(Item::fact("flink-checksum", format!("{:016X}", ledger.checksum())));
     let latest = ledger.sinks.iter().flat_map(|sink| sink.latest.values()).take(MAX_TABLE_ROWS);
-    view.items
-        .push(Item::Table { label: "flink-latest", rows: latest.map(|result| row(result.key, result.count)).collect() });
+    view.items.push(Item::Table {
+        label: "flink-latest",
+        rows: latest.map(|result| row(result.key, result.count)).collect(),
+    });
 }

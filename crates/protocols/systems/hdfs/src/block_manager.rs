@@ -317,8 +317,12 @@ impl NameNode {
                 });
             }
             let deadline = now + self.plan.config.reconstruction_timeout();
-            let copy =
-                PendingReconstruction { source, targets: to.clone(), deadline, sender: DisplayOnly::new(source) };
+            let copy = PendingReconstruction {
+                source,
+                targets: to.clone(),
+                deadline,
+                sender: DisplayOnly::new(source),
+            };
             self.reconstructions.insert(block.id, copy);
             self.queue_command(source, DatanodeCommand::Transfer(block, to));
         }

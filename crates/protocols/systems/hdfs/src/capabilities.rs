@@ -1,6 +1,6 @@
 //! Declares this system's capabilities for shared code.
 
-use netsplit_parts::capabilities::{KeyPrefix, Capabilities, Vocabulary};
+use netsplit_parts::capabilities::{Capabilities, KeyPrefix, Vocabulary};
 use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;

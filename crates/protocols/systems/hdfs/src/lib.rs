@@ -67,7 +67,9 @@ use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
-use netsplit_parts::record::{ServerCount, FormerMessage, Algorithm, Cap, Invariant, Leader, Needs, Setup, Start, System};
+use netsplit_parts::record::{
+    Algorithm, Cap, FormerMessage, Invariant, Leader, Needs, ServerCount, Setup, Start, System,
+};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
 /// Everything that this crate registers.

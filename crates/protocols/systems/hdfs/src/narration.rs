@@ -1,6 +1,6 @@
 //! Says what the cluster is waiting for and what it decides.
 
-use netsplit_parts::narration::{QuorumTally, Cost, Decision, NarrationContext, Narrator, Reason};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, QuorumTally, Reason};
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};

@@ -2,7 +2,10 @@
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{LaneBand, PeerState, TableRow, Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, Item, LaneBand, Mark, NodeView, PeerState, StoredData, TableRow,
+    localized,
+};
 
 use super::{Block, DataNode, JournalNode, Member, NameNode, State, operator};
 use netsplit_parts::client::Client;
@@ -79,7 +82,11 @@ pub(super) fn namenode(namenode: &NameNode, status: &NodeStatus, detail: Detail)
             let block = namenode.namespace.block(*id)?;
             let nodes: Vec<String> =
                 namenode.replicas(block).map(|node| format!("n{}", node.0 + 1)).collect();
-            Some(TableRow { name: names::format_key(*file), value: localized("phrase-block-locations", &[("block", &id), ("nodes", &nodes.join(" "))]), hue: *id as u32 })
+            Some(TableRow {
+                name: names::format_key(*file),
+                value: localized("phrase-block-locations", &[("block", &id), ("nodes", &nodes.join(" "))]),
+                hue: *id as u32,
+            })
         });
         view.items.push(Item::Table { label: "hdfs-where", rows: rows.collect() });
     }
@@ -121,7 +128,11 @@ impl Overview for Member {
         let mut view = ClusterView { remedy: operator::remedy(nodes, up), ..ClusterView::default() };
         for (index, node) in active_namenodes(nodes, up) {
             let first = nodes.iter().position(|(_, node)| node.namenode().is_some()).unwrap_or(0);
-            view.bands.push(LaneBand { lane: "active", label: format!("nn{}", index - first + 1), hue: node.epoch as u32 });
+            view.bands.push(LaneBand {
+                lane: "active",
+                label: format!("nn{}", index - first + 1),
+                hue: node.epoch as u32,
+            });
         }
         let Some((_, node)) = active_namenode(nodes, up) else { return view };
         let blocks = node.namespace.files.values().filter_map(|id| node.namespace.block(*id));

@@ -26,7 +26,7 @@ mod watch;
 
 use netsplit_parts::build_on_demand;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
-use netsplit_parts::record::{ServerCount, Algorithm, Hues, Setup, System, TRANSACTIONS, Uses};
+use netsplit_parts::record::{Algorithm, Hues, ServerCount, Setup, System, TRANSACTIONS, Uses};
 use netsplit_sim::core::KeepaliveTimeout;
 use netsplit_sim::declare::{Layout, NodeRole};
 use netsplit_sim::{Cluster, NodeId};

@@ -1,6 +1,8 @@
 //! The actions that make up a script, and what the console needs to know about them.
 
-use netsplit_parts::capabilities::script::{ScriptError, SessionStatement, Execution, Script, Session, Status, WholeScript};
+use netsplit_parts::capabilities::script::{
+    Execution, Script, ScriptError, Session, SessionStatement, Status, WholeScript,
+};
 use netsplit_sim::declare::Settings;
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{Nanos, SECOND};
@@ -103,8 +105,10 @@ impl Script for Sql {
         statements: &[&str],
     ) -> Result<(), ScriptError> {
         let product = Config::of(settings).product();
-        let data = syntax::load(product, setup).map_err(|message| ScriptError { statement: None, message })?;
-        syntax::check_names(product, &data, statements).map_err(|(index, message)| ScriptError { statement: Some(index), message })
+        let data =
+            syntax::load(product, setup).map_err(|message| ScriptError { statement: None, message })?;
+        syntax::check_names(product, &data, statements)
+            .map_err(|(index, message)| ScriptError { statement: Some(index), message })
     }
 
     fn read_whole(&self, text: &str) -> Result<Option<WholeScript>, Text> {
@@ -118,13 +122,17 @@ impl Script for Sql {
         let Some(last) = statements.iter().rposition(creates) else { return 0 };
         // Without autocommit, an INSERT begins a transaction.
         let mut autocommits = true;
-        let preparing = statements[last + 1..].iter().take_while(|SessionStatement { session, text }| match kind_of(text) {
-            Some(StatementKind::Insert | StatementKind::Commit) => autocommits && *session == statements[last].session,
-            Some(StatementKind::Set) => {
-                autocommits &= !text.to_ascii_lowercase().contains("autocommit");
-                true
+        let preparing = statements[last + 1..].iter().take_while(|SessionStatement { session, text }| {
+            match kind_of(text) {
+                Some(StatementKind::Insert | StatementKind::Commit) => {
+                    autocommits && *session == statements[last].session
+                }
+                Some(StatementKind::Set) => {
+                    autocommits &= !text.to_ascii_lowercase().contains("autocommit");
+                    true
+                }
+                _ => false,
             }
-            _ => false,
         });
         last + 1 + preparing.count()
     }

@@ -2,7 +2,9 @@
 
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::measures;
-use netsplit_sim::view::{TableRow, Body, ClusterView, IntervalStyle, Item, NodeView, Text, TimelineInterval};
+use netsplit_sim::view::{
+    Body, ClusterView, IntervalStyle, Item, NodeView, TableRow, Text, TimelineInterval,
+};
 use netsplit_sql::{Database, IndexId, Level, MAX_SESSIONS, Product, Status, Version, VersionId};
 
 use crate::findings::waits;

@@ -261,8 +261,7 @@ impl Role<Member> for Broker {
 
     fn note_durable(&mut self, durable: &Disk) {
         for (partition, replica) in self.replicas.iter_mut() {
-            replica.history.flushed =
-                durable.logs.get(partition).map_or(0, Log::end).min(replica.log.end());
+            replica.history.flushed = durable.logs.get(partition).map_or(0, Log::end).min(replica.log.end());
         }
     }
 

@@ -57,7 +57,10 @@ const IGNORED_PARAMS: &[Rule] = &[
     (
         "isolation transaction transaction_min_insync transaction_replication",
         Both(
-            &Because("design-ignored-no-transactions", Fact::NoneIs { settings: "commits", value: "transaction" }),
+            &Because(
+                "design-ignored-no-transactions",
+                Fact::NoneIs { settings: "commits", value: "transaction" },
+            ),
             &Because("", Fact::NoWriterWith { setting: "sink", value: "transactional" }),
         ),
     ),

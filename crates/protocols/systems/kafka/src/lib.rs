@@ -419,7 +419,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     });
     let meta = |prefix: &str, index: u32, role: u8, sync: &Distribution| {
         let meta = setup.meta(format!("{prefix}{}", index + 1), role);
-        let timeouts = (0..=3).map(|other| KeepaliveTimeout { peer_role: other, timeout: REQUEST_TIMEOUT }).collect();
+        let timeouts =
+            (0..=3).map(|other| KeepaliveTimeout { peer_role: other, timeout: REQUEST_TIMEOUT }).collect();
         NodeMeta { workers: 1, sync_time: sync.clone(), keepalive_timeouts: timeouts, ..meta }
     };
     let plan_of = |name: &str| {

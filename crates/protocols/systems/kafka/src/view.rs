@@ -3,9 +3,9 @@
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small;
-use netsplit_sim::view::{LaneBand, PeerState, HashStep, TableRow, 
-    Body, Cell, ClusterView, Detail, IntervalStyle, Item, KeyLocation, KeyRange, Mark, NodeView, ServerShare,
-    StoredData, Text, TimelineInterval, localized,
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, HashStep, IntervalStyle, Item, KeyLocation, KeyRange, LaneBand, Mark,
+    NodeView, PeerState, ServerShare, StoredData, TableRow, Text, TimelineInterval, localized,
 };
 
 use super::connector::Connector;
@@ -125,10 +125,11 @@ pub(super) fn broker(broker: &Broker, status: &NodeStatus, detail: Detail) -> No
             TableRow { name, value: state, hue: replica.epoch }
         });
         view.items.push(Item::Table { label: "kafka-replicas", rows: rows.collect() });
-        let committed_offsets = broker
-            .offsets
-            .iter()
-            .map(|(key, offset)| TableRow { name: broker.plan.offset_key_name("p", *key), value: offset.to_string(), hue: 0 });
+        let committed_offsets = broker.offsets.iter().map(|(key, offset)| TableRow {
+            name: broker.plan.offset_key_name("p", *key),
+            value: offset.to_string(),
+            hue: 0,
+        });
         if broker.leads(broker.plan.offsets_partition()) && status.up {
             view.items.push(Item::Table { label: "kafka-offsets", rows: committed_offsets.collect() });
         }
@@ -232,7 +233,10 @@ pub(super) fn consumer(consumer: &Consumer, status: &NodeStatus, detail: Detail)
         view.items.push(Item::Table { label: "kafka-reads", rows: rows.collect() });
         for (partition, position) in consumer.positions.iter() {
             if let Some((label, next)) = LOG_LABELS.get(*partition as usize).zip(position.next) {
-                view.items.push(Item::Strip { label, ranges: strip::consumer(next, position.until, partition + 1) });
+                view.items.push(Item::Strip {
+                    label,
+                    ranges: strip::consumer(next, position.until, partition + 1),
+                });
             }
         }
     }
@@ -509,7 +513,10 @@ impl Overview for Member {
             None => Text::new("kafka-way-nobody"),
         };
         Some(KeyLocation {
-            hash: vec![HashStep { label: "kafka-murmur2", value: hash.to_string() }, HashStep { label: "kafka-partition", value: plan.name(partition) }],
+            hash: vec![
+                HashStep { label: "kafka-murmur2", value: hash.to_string() },
+                HashStep { label: "kafka-partition", value: plan.name(partition) },
+            ],
             owner: metadata.leader,
             replicas: metadata
                 .replicas

@@ -87,6 +87,9 @@ const IGNORED_PARAMS: &[Rule] = &[
     ),
     (
         "probe_period probe_timeout failure_threshold",
-        Both(&Is { setting: "readiness_probe", values: "none" }, &Both(&Is { setting: "liveness_probe", values: "none" }, &Off("startup_probe"))),
+        Both(
+            &Is { setting: "readiness_probe", values: "none" },
+            &Both(&Is { setting: "liveness_probe", values: "none" }, &Off("startup_probe")),
+        ),
     ),
 ];

@@ -17,7 +17,7 @@ use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::node::{Message as _, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{TableRow, Detail, Item, NodeView};
+use netsplit_sim::view::{Detail, Item, NodeView, TableRow};
 use netsplit_sim::{NodeId, digest};
 
 use crate::member::{Context, Member, Timer};
@@ -182,10 +182,15 @@ impl Role<Member> for EtcdMember {
         // Raft's full view assumes that the members are named n1, n2 and so on.
         let mut view = raft::views::node_view(&self.server.replica, status, detail.min(Detail::Card));
         if detail == Detail::Full {
-            let row = |object: &Object| {
-                TableRow { name: format!("{} {}", object.kind_name(), object.meta().name), value: object.meta().version.to_string(), hue: 0 }
+            let row = |object: &Object| TableRow {
+                name: format!("{} {}", object.kind_name(), object.meta().name),
+                value: object.meta().version.to_string(),
+                hue: 0,
             };
-            view.items.push(Item::Table { label: "kubernetes-stored-objects", rows: self.objects().all().iter().map(row).collect() });
+            view.items.push(Item::Table {
+                label: "kubernetes-stored-objects",
+                rows: self.objects().all().iter().map(row).collect(),
+            });
         }
         view
     }

@@ -49,7 +49,9 @@ use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{ServerCount, ProductName, Algorithm, Invariant, Leader, OPERATIONS, Start, System, Uses};
+use netsplit_parts::record::{
+    Algorithm, Invariant, Leader, OPERATIONS, ProductName, ServerCount, Start, System, Uses,
+};
 use netsplit_sim::declare::Condition;
 
 pub use bootstrap::{Capacity, capacity};

@@ -88,7 +88,10 @@ impl Topology {
 
 fn node_meta(setup: &Setup, role: u8, number: u32) -> NodeMeta {
     let mut meta = setup.meta(format!("{}{number}", ROLES[usize::from(role)].prefix), role);
-    meta.keepalive_timeouts = vec![KeepaliveTimeout { peer_role: API_SERVER, timeout: CONNECTION_TIMEOUT }, KeepaliveTimeout { peer_role: ETCD, timeout: ETCD_KEEPALIVE }];
+    meta.keepalive_timeouts = vec![
+        KeepaliveTimeout { peer_role: API_SERVER, timeout: CONNECTION_TIMEOUT },
+        KeepaliveTimeout { peer_role: ETCD, timeout: ETCD_KEEPALIVE },
+    ];
     // One thread keeps a stream's messages in order when the node's speed changes.
     meta.workers = if role == DATABASE { 0 } else { 1 };
     meta

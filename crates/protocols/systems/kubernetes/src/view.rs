@@ -8,7 +8,9 @@ use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small;
 use netsplit_sim::time::{Nanos, SECOND};
-use netsplit_sim::view::{LaneBand, PeerState, TableRow, Body, ClusterView, Detail, Item, NodeView, localized};
+use netsplit_sim::view::{
+    Body, ClusterView, Detail, Item, LaneBand, NodeView, PeerState, TableRow, localized,
+};
 
 use crate::admin::Admin;
 use crate::api::ApiServer;
@@ -85,7 +87,11 @@ impl Overview for Member {
             };
             let sets = objects.replica_sets_of(workload.meta.key);
             let set = sets.iter().find(|set| set.template == workload.template);
-            LaneBand { lane: "rollouts", label, hue: crate::scene::hue_of(set.map_or(workload.revision, |set| set.number)) }
+            LaneBand {
+                lane: "rollouts",
+                label,
+                hue: crate::scene::hue_of(set.map_or(workload.revision, |set| set.number)),
+            }
         });
         ClusterView { values: metrics.values(), bands: bands.collect(), ..ClusterView::default() }
     }
@@ -121,20 +127,28 @@ fn pod_row(pod: &Pod, status: PodStatus, is_terminating: bool) -> TableRow {
     let phase = if is_terminating { "Terminating" } else { status.phase.name() };
     let args: [(&str, &dyn std::fmt::Display); 3] =
         [("phase", &phase), ("ready", &u8::from(status.is_ready)), ("restarts", &status.restarts)];
-    TableRow { name: pod.meta.name.to_string(), value: localized("phrase-kubernetes-pod", &args), hue: pod.revision }
+    TableRow {
+        name: pod.meta.name.to_string(),
+        value: localized("phrase-kubernetes-pod", &args),
+        hue: pod.revision,
+    }
 }
 
 fn pod_table(objects: &Objects) -> Item {
     let mut pods: Vec<_> = objects.pods.values().collect();
     small::sort_by_key(&mut pods, |pod| pod.meta.uid);
-    Item::Table { label: "kubernetes-cached-pods", rows: pods.iter().map(|pod| pod_row(pod, pod.status, !pod.is_active())).collect() }
+    Item::Table {
+        label: "kubernetes-cached-pods",
+        rows: pods.iter().map(|pod| pod_row(pod, pod.status, !pod.is_active())).collect(),
+    }
 }
 
 fn endpoint_table(proxy: &Proxy) -> Item {
-    let rows = proxy
-        .endpoints
-        .iter()
-        .map(|endpoint| PeerState { node: endpoint.node.0, state: endpoint.name.to_string(), hue: endpoint.revision });
+    let rows = proxy.endpoints.iter().map(|endpoint| PeerState {
+        node: endpoint.node.0,
+        state: endpoint.name.to_string(),
+        hue: endpoint.revision,
+    });
     Item::Matrix { label: "kubernetes-endpoints", peers: rows.collect() }
 }
 
@@ -155,7 +169,10 @@ pub(crate) fn worker(worker: &Worker, status: &NodeStatus, detail: Detail) -> No
             .containers
             .values()
             .map(|container| pod_row(&container.pod, container.status, container.is_deleted));
-        vec![Item::Table { label: "kubernetes-containers", rows: rows.collect() }, endpoint_table(&worker.proxy)]
+        vec![
+            Item::Table { label: "kubernetes-containers", rows: rows.collect() },
+            endpoint_table(&worker.proxy),
+        ]
     })
 }
 
@@ -179,14 +196,16 @@ pub(crate) fn controller_manager(
     let facts =
         || vec![cache_revision(cache), fact("kubernetes-pending-writes", manager.client.awaited_writes())];
     node_view(Body::Ring, "role-kubernetes-controller", detail, &facts, &|| {
-        let heartbeats = manager
-            .monitor
-            .health
-            .iter()
-            .map(|(node, health)| PeerState { node: node.0, state: seconds_ago(status, health.heartbeat_at), hue: 0 });
+        let heartbeats = manager.monitor.health.iter().map(|(node, health)| PeerState {
+            node: node.0,
+            state: seconds_ago(status, health.heartbeat_at),
+            hue: 0,
+        });
         let sets = cache.workloads.keys().flat_map(|key| cache.replica_sets_of(*key));
-        let sets = sets.map(|set| {
-            TableRow { name: set.meta.name.to_string(), value: format!("{}/{}", set.status.ready, set.replicas), hue: set.number }
+        let sets = sets.map(|set| TableRow {
+            name: set.meta.name.to_string(),
+            value: format!("{}/{}", set.status.ready, set.replicas),
+            hue: set.number,
         });
         vec![
             Item::Matrix { label: "kubernetes-last-heartbeat", peers: heartbeats.collect() },
@@ -230,8 +249,11 @@ pub(crate) fn database(database: &Database, _: &NodeStatus, detail: Detail) -> N
         ]
     };
     node_view(Body::Ring, "role-kubernetes-database", detail, &facts, &|| {
-        let rows =
-            database.recent.iter().rev().map(|write| TableRow { name: write.pod.to_string(), value: write.token.to_string(), hue: 0 });
+        let rows = database.recent.iter().rev().map(|write| TableRow {
+            name: write.pod.to_string(),
+            value: write.token.to_string(),
+            hue: 0,
+        });
         vec![Item::Table { label: "kubernetes-recent-writes", rows: rows.collect() }]
     })
 }

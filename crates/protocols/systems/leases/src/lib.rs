@@ -49,7 +49,9 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::paxos;
-use netsplit_parts::record::{ServerCount, Algorithm, Invariant, LEADER_ELECTION, Needs, Setup, Start, System, Uses};
+use netsplit_parts::record::{
+    Algorithm, Invariant, LEADER_ELECTION, Needs, ServerCount, Setup, Start, System, Uses,
+};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use store::Store;
 use worker::Worker;

@@ -1,8 +1,9 @@
 //! How nodes are displayed, and the cluster's metrics.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
-use netsplit_sim::view::{LaneBand, TableRow, 
-    Body, ClusterView, Detail, IntervalStyle, Item, Mark, NodeView, Text, TimelineInterval, localized,
+use netsplit_sim::view::{
+    Body, ClusterView, Detail, IntervalStyle, Item, LaneBand, Mark, NodeView, TableRow, Text,
+    TimelineInterval, localized,
 };
 
 use super::lock::Lock;
@@ -48,7 +49,11 @@ pub(super) fn worker(worker: &Worker, status: &NodeStatus, detail: Detail) -> No
     view.hue = token as u32;
     if detail >= Detail::Card {
         view.caption = localized("phrase-token", &[("token", &token)]);
-        view.items.push(Item::Timer { label: "lease-left", remaining: worker.lease_expiry.saturating_sub(now), total: worker.config.ttl });
+        view.items.push(Item::Timer {
+            label: "lease-left",
+            remaining: worker.lease_expiry.saturating_sub(now),
+            total: worker.config.ttl,
+        });
         view.items.push(Item::fact("lease-token", token.to_string()));
         view.items.push(Item::fact("lease-jobs", worker.jobs.len().to_string()));
         view.items.push(Item::TimelineInterval(TimelineInterval {
@@ -60,7 +65,11 @@ pub(super) fn worker(worker: &Worker, status: &NodeStatus, detail: Detail) -> No
         }));
     }
     if detail == Detail::Full {
-        view.items.push(Item::Interval { label: "lease", start: worker.lease_start, end: worker.lease_expiry });
+        view.items.push(Item::Interval {
+            label: "lease",
+            start: worker.lease_start,
+            end: worker.lease_expiry,
+        });
         view.items.push(Item::fact("lease-rejected", worker.rejected.to_string()));
     }
     view
@@ -94,7 +103,11 @@ pub(super) fn store(store: &Store, status: &NodeStatus, detail: Detail) -> NodeV
             view.items.extend(refused_writes_fact(store.refused()));
         }
         let values = store.state.document.values.iter();
-        let rows = values.map(|(key, value)| TableRow { name: names::format_key(*key), value: names::format_value(*value), hue: 0 });
+        let rows = values.map(|(key, value)| TableRow {
+            name: names::format_key(*key),
+            value: names::format_value(*value),
+            hue: 0,
+        });
         view.items.push(Item::Table { label: "values", rows: rows.collect() });
     }
     view
@@ -111,10 +124,14 @@ pub(super) fn cluster(nodes: &[(usize, &Node)], up: &[bool]) -> ClusterView {
                 if up[*index]
                     && let Some(token) = worker.token
                 {
-                    view.bands.push(LaneBand { lane: "holders", label: localized(
+                    view.bands.push(LaneBand {
+                        lane: "holders",
+                        label: localized(
                             "phrase-node-token",
                             &[("node", &format_args!("n{}", index + 1)), ("token", &token)],
-                        ), hue: token as u32 });
+                        ),
+                        hue: token as u32,
+                    });
                 }
             }
             Node::Lock(lock) => last_token = last_token.max(lock.token),

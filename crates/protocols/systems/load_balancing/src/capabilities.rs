@@ -90,7 +90,10 @@ const IGNORED_PARAMS: &[Rule] = &[
     ("retry_refused retry_connect_timeout", Off("connect_timeout")),
     ("retry_reset retry_response_timeout", Is { setting: "retry_on", values: "connect" }),
     ("non_idempotent retry_non_idempotent", Both(&Off("retries"), &NO_HEDGING)),
-    ("non_idempotent retry_non_idempotent", Both(&Is { setting: "retry_on", values: "connect" }, &NO_HEDGING)),
+    (
+        "non_idempotent retry_non_idempotent",
+        Both(&Is { setting: "retry_on", values: "connect" }, &NO_HEDGING),
+    ),
     ("non_idempotent", Is { setting: "retry_non_idempotent", values: "true" }),
     // Writes and compensations are never idempotent, and `non_idempotent` is the share of reads that are not either.
     ("retry_non_idempotent", Both(&ONLY_READS, &Off("non_idempotent"))),
@@ -99,7 +102,10 @@ const IGNORED_PARAMS: &[Rule] = &[
     ("queue_max queue_timeout preserve_affinity", Off("maxconn")),
     (
         "preserve_affinity redispatch_every",
-        Both(&Is { setting: "sticky", values: "off" }, &Because("design-ignored-algorithm", Fact::Not(&HASHING))),
+        Both(
+            &Is { setting: "sticky", values: "off" },
+            &Because("design-ignored-algorithm", Fact::Not(&HASHING)),
+        ),
     ),
     ("view_sync", Because("design-ignored-algorithm", Fact::Not(&WITH_LOAD_COUNTS))),
     ("spread front_check", Off("routers")),

@@ -9,8 +9,8 @@ use netsplit_sim::view::Text;
 
 use super::rule::{HashOn, RequestInfo, Rule, View};
 use super::system::declare;
-use netsplit_parts::maglev::WeightedBackend;
 use netsplit_parts::maglev;
+use netsplit_parts::maglev::WeightedBackend;
 use netsplit_parts::record::Algorithm;
 use netsplit_parts::{build_on_demand, choices, parameters};
 
@@ -72,7 +72,10 @@ impl Rule for Maglev {
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         if self.generation != view.generation {
             self.generation = view.generation;
-            let with_weight = |backend: &u32| WeightedBackend { number: *backend, weight: u64::from(view.peers[*backend as usize].weight) };
+            let with_weight = |backend: &u32| WeightedBackend {
+                number: *backend,
+                weight: u64::from(view.peers[*backend as usize].weight),
+            };
             let backends: Vec<_> = view.usable.iter().map(with_weight).collect();
             self.table = Arc::new(maglev::table(&backends, |backend| format!("b{}", backend + 1), self.size));
         }

@@ -12,13 +12,17 @@ use netsplit_sim::view::Text;
 use super::rule::{RequestInfo, Rule, View};
 use super::system::declare;
 use netsplit_parts::build_on_demand;
-use netsplit_parts::record::{ProductName, Algorithm};
+use netsplit_parts::record::{Algorithm, ProductName};
 
 /// The smooth weighted round robin algorithm.
 pub(crate) static ALGORITHM: Algorithm = Algorithm {
     id: "smooth_weighted",
     // All three products use a weighted round robin by default.
-    products: &[ProductName { name: "nginx", preset: Some("nginx") }, ProductName { name: "haproxy", preset: Some("haproxy") }, ProductName { name: "envoy", preset: Some("envoy") }],
+    products: &[
+        ProductName { name: "nginx", preset: Some("nginx") },
+        ProductName { name: "haproxy", preset: Some("haproxy") },
+        ProductName { name: "envoy", preset: Some("envoy") },
+    ],
     build: build_on_demand!(|setup| declare::build(setup, make)),
     ..declare::BASE
 };

@@ -103,8 +103,7 @@ fn intern(base: &'static Algorithm, table: Vec<(String, Role, Shape)>) -> &'stat
     if let Some(record) = records.iter().find(matches) {
         return record;
     }
-    let kinds =
-        table.into_iter().map(|(label, role, shape)| to_kind(label, role, shape));
+    let kinds = table.into_iter().map(|(label, role, shape)| to_kind(label, role, shape));
     let record = Box::leak(Box::new(Algorithm { messages: kinds.collect::<Vec<_>>().leak(), ..*base }));
     records.push(record);
     record

@@ -4,7 +4,7 @@ use netsplit_interpreter::Program;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::declare::total;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
-use netsplit_parts::record::{ServerCount, Algorithm, Invariant, Pattern, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, Pattern, ServerCount, Uses};
 use netsplit_sim::declare::{NodeRole, Param};
 use netsplit_sim::network::Transport;
 

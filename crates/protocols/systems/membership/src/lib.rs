@@ -43,9 +43,9 @@ use netsplit_parts::declare::{count, duration, real, switch};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{ServerCount, ProductName, 
-    Algorithm, EVENTUAL_CONSISTENCY, Invariant, LEADER_ELECTION, Preset, PresetValue, Setup, Start, System,
-    Uses,
+use netsplit_parts::record::{
+    Algorithm, EVENTUAL_CONSISTENCY, Invariant, LEADER_ELECTION, Preset, PresetValue, ProductName,
+    ServerCount, Setup, Start, System, Uses,
 };
 use netsplit_parts::{build_on_demand, choices, parameters};
 
@@ -68,7 +68,10 @@ pub static MEMBERSHIP: Algorithm = Algorithm {
     nodes: ServerCount { min: 2, max: 500, default: 8 },
     params: Config::TABLE,
     aliases: aliases::ALIASES,
-    products: &[ProductName { name: "memberlist", preset: Some("memberlist") }, ProductName { name: "akka", preset: Some("akka") }],
+    products: &[
+        ProductName { name: "memberlist", preset: Some("memberlist") },
+        ProductName { name: "akka", preset: Some("akka") },
+    ],
     presets: PRESETS,
     roles: &[NodeRole { id: "member", prefix: "n", tier: 1, client: false }],
     operations: &[Object::WORK],

@@ -1,7 +1,9 @@
 //! Node views, and metrics that compare the members' views with the true state.
 
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{NodeBadge, PeerState, LaneBand, Body, ClusterView, Detail, Item, NodeView, localized};
+use netsplit_sim::view::{
+    Body, ClusterView, Detail, Item, LaneBand, NodeBadge, NodeView, PeerState, localized,
+};
 
 use super::member::{Member, Opinion};
 use super::message::State;
@@ -71,14 +73,20 @@ pub(super) fn member(member: &Member, me: u32, status: &NodeStatus, detail: Deta
         (suspect, _) => localized("phrase-suspects", &[("number", &suspect)]),
     };
     let (next, period) = (member.next_period_at, member.period_length);
-    view.items.push(Item::Timer { label: "membership-next", remaining: next.saturating_sub(status.elapsed), total: period });
+    view.items.push(Item::Timer {
+        label: "membership-next",
+        remaining: next.saturating_sub(status.elapsed),
+        total: period,
+    });
     view.items
         .push(Item::fact("membership-incarnation", member.opinions[me as usize].incarnation.to_string()));
     view.items.push(Item::fact("membership-news", member.broadcasts.len().to_string()));
     if detail == Detail::Full {
         view.items.push(Item::fact("membership-patience", format!("{}×", member.health.factor())));
-        let row = |(peer, opinion): (u32, &Opinion)| {
-            PeerState { node: peer, state: opinion_label(opinion, member.phi(peer, status.elapsed)), hue: hue(opinion.state) }
+        let row = |(peer, opinion): (u32, &Opinion)| PeerState {
+            node: peer,
+            state: opinion_label(opinion, member.phi(peer, status.elapsed)),
+            hue: hue(opinion.state),
         };
         view.items.push(Item::Matrix { label: "membership-opinions", peers: others().map(row).collect() });
     }

@@ -2,7 +2,7 @@
 
 use netsplit_parts::capabilities::ignored::Condition::{Because, Is, Off};
 use netsplit_parts::capabilities::ignored::{Fact, NO_READS, NO_WRITES, Rule};
-use netsplit_parts::capabilities::{KeyPrefix, Capabilities, PartRules, Vocabulary};
+use netsplit_parts::capabilities::{Capabilities, KeyPrefix, PartRules, Vocabulary};
 use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;

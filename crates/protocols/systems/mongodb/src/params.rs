@@ -112,13 +112,8 @@ impl Preferred {
 }
 
 /// The options of both [`Preference`] and [`Preferred`].
-const READ_PREFERENCE: Parameter<Preference> = choice(&[
-    "primary",
-    "secondary",
-    "nearest",
-    "primary_preferred",
-    "secondary_preferred",
-]);
+const READ_PREFERENCE: Parameter<Preference> =
+    choice(&["primary", "secondary", "nearest", "primary_preferred", "secondary_preferred"]);
 
 choices! {
     /// A member's type, which is set per member.

@@ -1,6 +1,6 @@
 //! Client requests: writes with their write concern, and reads with their read concern.
 
-use netsplit_sim::history::{Conditional, Cause, Function};
+use netsplit_sim::history::{Cause, Conditional, Function};
 use netsplit_sim::time::{Nanos, SECOND};
 
 use super::message::State;

@@ -2,7 +2,10 @@
 
 use netsplit_sim::history::Function;
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{LaneBand, PeerState, TableRow, Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, Item, LaneBand, Mark, NodeView, PeerState, StoredData, TableRow,
+    localized,
+};
 
 use super::message::State;
 use super::operator;
@@ -84,7 +87,11 @@ pub(super) fn member(server: &Server, status: &NodeStatus, detail: Detail) -> No
         && server.state == State::Secondary
         && let Some(due) = server.election_timeout.due()
     {
-        view.items.push(Item::Timer { label: "election", remaining: due.saturating_sub(status.elapsed), total: server.config.election });
+        view.items.push(Item::Timer {
+            label: "election",
+            remaining: due.saturating_sub(status.elapsed),
+            total: server.config.election,
+        });
     }
     if server.arbiter() {
         return view;
@@ -113,8 +120,11 @@ pub(super) fn member(server: &Server, status: &NodeStatus, detail: Detail) -> No
     }
     if detail == Detail::Full {
         add_details(server, status, &mut view);
-        let rows =
-            recent_entries().map(|(at, entry)| TableRow { name: at.to_string(), value: describe_entry(entry), hue: entry.term as u32 });
+        let rows = recent_entries().map(|(at, entry)| TableRow {
+            name: at.to_string(),
+            value: describe_entry(entry),
+            hue: entry.term as u32,
+        });
         view.items.push(Item::Table { label: "mongodb-oplog", rows: rows.collect() });
     }
     view
@@ -142,13 +152,18 @@ fn add_details(server: &Server, status: &NodeStatus, view: &mut NodeView) {
     }
     view.items.push(Item::fact("mongodb-rollbacks", server.rollback_id.to_string()));
     let documents = || server.newest.iter().take_while(|(key, _)| *key < FIRST_METADATA_KEY);
-    let rows = documents().map(|(key, value)| TableRow { name: names::format_key(key), value: names::format_value(value), hue: 0 });
+    let rows = documents().map(|(key, value)| TableRow {
+        name: names::format_key(key),
+        value: names::format_value(value),
+        hue: 0,
+    });
     view.items.push(Item::Table { label: "values", rows: rows.collect() });
     let uncommitted = documents().filter(|(key, value)| status.up && server.stable.get(*key) != Some(*value));
     let committed_value =
         |key| server.stable.get(key).map_or_else(|| localized("phrase-nothing", &[]), names::format_value);
-    let rows: Vec<_> =
-        uncommitted.map(|(key, _)| TableRow { name: names::format_key(key), value: committed_value(key), hue: 0 }).collect();
+    let rows: Vec<_> = uncommitted
+        .map(|(key, _)| TableRow { name: names::format_key(key), value: committed_value(key), hue: 0 })
+        .collect();
     if !rows.is_empty() {
         view.items.push(Item::Table { label: "mongodb-majority", rows });
     }

@@ -48,9 +48,9 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{ServerCount, FormerMessage, 
-    Algorithm, EVENTUAL_CONSISTENCY, Invariant, Leader, Needs, Preset, PresetValue, Setup, Start, System,
-    Uses,
+use netsplit_parts::record::{
+    Algorithm, EVENTUAL_CONSISTENCY, FormerMessage, Invariant, Leader, Needs, Preset, PresetValue,
+    ServerCount, Setup, Start, System, Uses,
 };
 use netsplit_parts::{build_on_demand, choices, parameters};
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
-use netsplit_sim::history::{Conditional, Cause, Function};
+use netsplit_sim::history::{Cause, Conditional, Function};
 use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus};
 use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
@@ -117,7 +117,10 @@ impl Site {
             duplicates_applied: 0,
             lossy_merges: 0,
             last_conflict: DisplayOnly::default(),
-            acknowledgments: DisplayOnly::new(Acknowledgments { client_timeout, ..Acknowledgments::default() }),
+            acknowledgments: DisplayOnly::new(Acknowledgments {
+                client_timeout,
+                ..Acknowledgments::default()
+            }),
         }
     }
 

@@ -4,7 +4,9 @@ use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;
-use netsplit_sim::view::{LaneBand, PeerState, TableRow, Body, ClusterView, Detail, Item, NodeView, StoredData, localized};
+use netsplit_sim::view::{
+    Body, ClusterView, Detail, Item, LaneBand, NodeView, PeerState, StoredData, TableRow, localized,
+};
 
 use super::site::Site;
 use super::state::Change;
@@ -48,7 +50,11 @@ pub(super) fn site_view(site_node: &Site, status: &NodeStatus, detail: Detail) -
     }
     if detail == Detail::Full {
         let position = |site: u32| site_node.state.source_positions.get(&site).copied().unwrap_or(0);
-        let rows = site_node.channels.sources().map(|site| PeerState { node: site, state: position(site).to_string(), hue: 0 });
+        let rows = site_node.channels.sources().map(|site| PeerState {
+            node: site,
+            state: position(site).to_string(),
+            hue: 0,
+        });
         view.items.push(Item::Matrix { label: "ml-links", peers: rows.collect() });
         let describe = |version: &Change| {
             let value = names::format_value(version.value);
@@ -103,7 +109,11 @@ impl Overview for Site {
         let divergent_keys = divergent as f64;
         let conflicts = conflicted as f64;
         ClusterView {
-            bands: vec![LaneBand { lane: "agreement", label: localized(label, &[]), hue: if divergent == 0 { 3 } else { 2 } }],
+            bands: vec![LaneBand {
+                lane: "agreement",
+                label: localized(label, &[]),
+                hue: if divergent == 0 { 3 } else { 2 },
+            }],
             values: Measured { divergent_keys, conflicts, dropped: dropped as f64 }.values(),
             ..ClusterView::default()
         }

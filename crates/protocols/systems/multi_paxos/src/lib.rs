@@ -38,7 +38,7 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::parameters;
 use netsplit_parts::paxos;
-use netsplit_parts::paxos::{TimeoutRange, Paxos, PlantedBug, Replica};
+use netsplit_parts::paxos::{Paxos, PlantedBug, Replica, TimeoutRange};
 use netsplit_parts::record::{
     Algorithm, Invariant, LEADER_ELECTION, Needs, REPLICATION, Setup, Start, System,
 };
@@ -101,7 +101,10 @@ impl Config {
     /// The settings for the Paxos log.
     fn log(&self) -> paxos::Config {
         paxos::Config {
-            election: Some(TimeoutRange { min: self.election_min, max: self.election_max.max(self.election_min) }),
+            election: Some(TimeoutRange {
+                min: self.election_min,
+                max: self.election_max.max(self.election_min),
+            }),
             heartbeat: self.heartbeat,
             window: self.window,
             planted_bug: self.broken,

@@ -7,7 +7,9 @@ use netsplit_sim::history::Cause;
 use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{LaneBand, TableRow, ClusterView, Detail, Item, NodeView, StoredData, Text, localized};
+use netsplit_sim::view::{
+    ClusterView, Detail, Item, LaneBand, NodeView, StoredData, TableRow, Text, localized,
+};
 
 use netsplit_parts::client::{Answer, Client, ClientMessage, Request};
 use netsplit_parts::declare::gauge;
@@ -136,8 +138,11 @@ impl Node for Server {
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
         let mut view = log_view(&self.core, status, detail);
         if detail == Detail::Full && status.up {
-            let rows =
-                self.store.iter().map(|(key, value)| TableRow { name: names::format_key(key), value: names::format_value(value), hue: 0 });
+            let rows = self.store.iter().map(|(key, value)| TableRow {
+                name: names::format_key(key),
+                value: names::format_value(value),
+                hue: 0,
+            });
             view.items.push(Item::Table { label: "values", rows: rows.collect() });
         }
         view

@@ -1,7 +1,9 @@
 //! How servers are displayed, and the cluster's metrics.
 
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{LaneBand, TableRow, Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, Item, LaneBand, Mark, NodeView, StoredData, TableRow, localized,
+};
 
 use super::server::Server;
 use netsplit_parts::declare::gauge;
@@ -50,8 +52,11 @@ pub(super) fn node(server: &Server, status: &NodeStatus, detail: Detail) -> Node
             view.items.push(Item::fact("decree-waiting", server.queue.len().to_string()));
             view.items.extend(refused_writes_fact(server.durable.refused_writes()));
         }
-        let rows =
-            server.store.iter().map(|(key, value)| TableRow { name: names::format_key(key), value: names::format_value(value), hue: 0 });
+        let rows = server.store.iter().map(|(key, value)| TableRow {
+            name: names::format_key(key),
+            value: names::format_value(value),
+            hue: 0,
+        });
         view.items.push(Item::Table { label: "values", rows: rows.collect() });
     }
     view

@@ -109,7 +109,12 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         }
         let votes = server.open.iter().filter_map(|(decree, acceptor)| {
             let (ballot, value) = acceptor.accepted?;
-            Some(Acceptance { slot: *decree, ballot, value, is_acknowledged: server.voted.get(decree) == Some(&ballot) })
+            Some(Acceptance {
+                slot: *decree,
+                ballot,
+                value,
+                is_acknowledged: server.voted.get(decree) == Some(&ballot),
+            })
         });
         let violations = [
             self.check_promises(node_id, server),

@@ -126,9 +126,6 @@ impl Client {
 
     pub(crate) fn heap_bytes(&self) -> usize {
         let call = size_of::<Call>() + self.quorums.replicas as usize * size_of::<(u32, ReceivedReply)>();
-        size_of::<Self>()
-            + self.driver.heap_bytes()
-            + self.calls.len() * call
-            + self.transcript.heap_bytes()
+        size_of::<Self>() + self.driver.heap_bytes() + self.calls.len() * call + self.transcript.heap_bytes()
     }
 }

@@ -29,8 +29,8 @@ use netsplit_parts::client::{self as workload, ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{ServerCount, 
-    Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, Needs, REPLICATION, Setup, System,
+use netsplit_parts::record::{
+    Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, Needs, REPLICATION, ServerCount, Setup, System,
 };
 use netsplit_sim::network::Transport;
 use netsplit_sim::{Cluster, NodeId, Simulation};

@@ -6,7 +6,9 @@ use netsplit_parts::names::{format_key, format_value, is_name};
 use netsplit_sim::history::Function;
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::text;
-use netsplit_sim::view::{LaneBand, TableRow, Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData};
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, Item, LaneBand, Mark, NodeView, StoredData, TableRow,
+};
 
 use crate::member::Member;
 use crate::message::{Command, NewView};
@@ -61,7 +63,11 @@ pub(crate) fn node(replica: &Replica, status: &NodeStatus, detail: Detail) -> No
     }
     view.caption = text!("phrase-pbft-view", view = log.view);
     if let Some(timer) = replica.view_timer {
-        view.items.push(Item::Timer { label: "pbft-timer", remaining: timer.deadline.saturating_sub(status.elapsed), total: timer.timeout });
+        view.items.push(Item::Timer {
+            label: "pbft-timer",
+            remaining: timer.deadline.saturating_sub(status.elapsed),
+            total: timer.timeout,
+        });
     }
     let slots = log.slots.values().skip(log.slots.len().saturating_sub(VISIBLE_ENTRIES));
     let entries = slots.filter_map(|slot| slot.committed.or(slot.accepted));
@@ -79,9 +85,17 @@ pub(crate) fn node(replica: &Replica, status: &NodeStatus, detail: Detail) -> No
         if status.up {
             view.items.push(Item::fact("pbft-waiting", replica.waiting.len().to_string()));
         }
-        let values = replica.store.iter().map(|(key, value)| TableRow { name: format_key(key), value: format_value(value), hue: 0 });
+        let values = replica.store.iter().map(|(key, value)| TableRow {
+            name: format_key(key),
+            value: format_value(value),
+            hue: 0,
+        });
         view.items.push(Item::Table { label: "values", rows: values.collect() });
-        let rows = entries.map(|it| TableRow { name: it.sequence.to_string(), value: request_name(it.command), hue: view_hue(it.view) });
+        let rows = entries.map(|it| TableRow {
+            name: it.sequence.to_string(),
+            value: request_name(it.command),
+            hue: view_hue(it.view),
+        });
         view.items.push(Item::Table { label: "log", rows: rows.collect() });
     }
     view

@@ -28,7 +28,7 @@ use protocol::PingMessage;
 use netsplit_parts::declare::{count, duration};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{ServerCount, Algorithm, Invariant, Setup, System, TIME, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, ServerCount, Setup, System, TIME, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// Everything that this crate registers.

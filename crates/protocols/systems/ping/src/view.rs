@@ -2,7 +2,7 @@
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::view::{PeerState, Arg, Body, ClusterView, Detail, Item, NodeView};
+use netsplit_sim::view::{Arg, Body, ClusterView, Detail, Item, NodeView, PeerState};
 
 use super::estimate::Estimate;
 use super::protocol::Machine;
@@ -34,7 +34,10 @@ pub(super) fn machine(machine: &Machine, status: &NodeStatus, detail: Detail) ->
         };
         machine.peers.keys().filter_map(row).collect()
     };
-    view.items.push(Item::Matrix { label: "ping-filtered", peers: rows(&|node| machine.filtered(node, status.clock)) });
+    view.items.push(Item::Matrix {
+        label: "ping-filtered",
+        peers: rows(&|node| machine.filtered(node, status.clock)),
+    });
     if detail == Detail::Full {
         view.items.push(Item::Matrix { label: "ping-ntp", peers: rows(&|node| machine.ntp(node)) });
         view.items.push(Item::Matrix { label: "ping-cristian", peers: rows(&|node| machine.cristian(node)) });

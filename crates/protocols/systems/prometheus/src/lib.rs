@@ -20,7 +20,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{ServerCount, Algorithm, Hues, Invariant, OPERATIONS, Start, System, Uses};
+use netsplit_parts::record::{Algorithm, Hues, Invariant, OPERATIONS, ServerCount, Start, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::declare::{Aspect, DefaultDistribution, NodeRole, Promise, Settings};
 use netsplit_sim::distribution::Distribution;

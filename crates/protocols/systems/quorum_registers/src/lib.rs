@@ -43,7 +43,7 @@ use netsplit_parts::declare::{concat_kinds, count, distribution, duration, switc
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Hosted, hosted_cluster, library_cluster};
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{ServerCount, Algorithm, Cap, Invariant, Setup, System, Uses};
+use netsplit_parts::record::{Algorithm, Cap, Invariant, ServerCount, Setup, System, Uses};
 use netsplit_parts::workload::Arrivals;
 use netsplit_parts::{build_on_demand, choices, parameters};
 

@@ -1,7 +1,7 @@
 //! The messages between coordinators and servers.
 
-use netsplit_sim::time::Nanos;
 use netsplit_sim::node::NodeId;
+use netsplit_sim::time::Nanos;
 
 use netsplit_parts::messages;
 

@@ -3,7 +3,7 @@
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
-use netsplit_sim::view::{TableRow, Body, Cell, ClusterView, Detail, Item, NodeView, StoredData, localized};
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, NodeView, StoredData, TableRow, localized};
 
 use super::coordinator::PendingOperation;
 use super::message::{Tag, TaggedValue};
@@ -35,10 +35,16 @@ fn operation_row(open: &PendingOperation, server: &Server) -> TableRow {
     let w = server.write_quorum;
     let key = names::format_key(open.request.operation.key);
     match open.writing {
-        Some(tagged) => TableRow { name: format!("{key} = {}", names::format_value(tagged.value)), value: localized("phrase-write-acks", &[("received", &open.responders.len()), ("needed", &w)]), hue: hue(&tagged) },
-        None => {
-            TableRow { name: key, value: localized("phrase-answers", &[("received", &open.responders.len()), ("needed", &r)]), hue: 0 }
-        }
+        Some(tagged) => TableRow {
+            name: format!("{key} = {}", names::format_value(tagged.value)),
+            value: localized("phrase-write-acks", &[("received", &open.responders.len()), ("needed", &w)]),
+            hue: hue(&tagged),
+        },
+        None => TableRow {
+            name: key,
+            value: localized("phrase-answers", &[("received", &open.responders.len()), ("needed", &r)]),
+            hue: 0,
+        },
     }
 }
 

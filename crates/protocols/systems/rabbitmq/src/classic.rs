@@ -52,7 +52,9 @@ impl Broker {
         unwritten.push(entry);
         let needs_space = matches!(CommandKind::decode(&command).0, CommandKind::Enqueue { .. })
             && self.plan.config.delivery_mode == Delivery::Persistent;
-        match ctx.write(Write::Log(MAIN, raft::Write::Log { after: replica.durable_index, entries: unwritten })) {
+        match ctx
+            .write(Write::Log(MAIN, raft::Write::Log { after: replica.durable_index, entries: unwritten }))
+        {
             Ok(()) => replica.durable_index = replica.log.last_index() + 1,
             Err(error) if needs_space => {
                 ctx.notable(|| Text::new("rabbitmq-write-failed"));

@@ -70,7 +70,9 @@ use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::raft::{self, Members};
-use netsplit_parts::record::{FormerMessage, Algorithm, Invariant, LEADER_ELECTION, Needs, Setup, System, Uses};
+use netsplit_parts::record::{
+    Algorithm, FormerMessage, Invariant, LEADER_ELECTION, Needs, Setup, System, Uses,
+};
 use netsplit_parts::roles;
 
 /// Everything that this crate registers.
@@ -248,7 +250,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         keys: setup.workload.keys,
     });
     let meta = |name: String, role: u8, sync: &Distribution| {
-        let timeouts = (0..=2).map(|other| KeepaliveTimeout { peer_role: other, timeout: NET_TICK_TIME }).collect();
+        let timeouts =
+            (0..=2).map(|other| KeepaliveTimeout { peer_role: other, timeout: NET_TICK_TIME }).collect();
         NodeMeta {
             workers: 1,
             sync_time: sync.clone(),

@@ -2,7 +2,10 @@
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{LaneBand, PeerState, TableRow, WorkQueue, Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, Item, LaneBand, Mark, NodeView, PeerState, StoredData, TableRow,
+    WorkQueue, localized,
+};
 
 use super::alarm::Alarms;
 use super::broker::node_of;
@@ -194,7 +197,11 @@ pub(super) fn consumer(consumer: &Consumer, detail: Detail) -> NodeView {
         (None, Some(_)) => localized("phrase-waits", &[]),
         (None, None) => localized("phrase-not-connected", &[]),
     };
-    view.items.push(Item::Queue(WorkQueue { in_service: u32::from(consumer.work.is_some()), waiting: (consumer.canceled_prefetch.len() + consumer.held.len()) as u32, limit: None }));
+    view.items.push(Item::Queue(WorkQueue {
+        in_service: u32::from(consumer.work.is_some()),
+        waiting: (consumer.canceled_prefetch.len() + consumer.held.len()) as u32,
+        limit: None,
+    }));
     add_fact(&mut view, "rabbitmq-processed", consumer.processed as usize);
     if consumer.session.is_some() {
         view.items.push(Item::fact("rabbitmq-broker", views::node_name(NodeId(consumer.broker))));

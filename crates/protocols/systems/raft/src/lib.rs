@@ -33,7 +33,9 @@ use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction, m
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::raft::{Members, Raft};
-use netsplit_parts::record::{ServerCount, Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start, System};
+use netsplit_parts::record::{
+    Algorithm, Invariant, LEADER_ELECTION, REPLICATION, ServerCount, Setup, Start, System,
+};
 
 /// Everything that this crate registers.
 pub const SYSTEM: System = System {

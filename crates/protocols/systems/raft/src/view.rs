@@ -3,7 +3,7 @@
 use netsplit_sim::history::Function;
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::{Map, Set};
-use netsplit_sim::view::{TableRow, ClusterView, Detail, Item, NodeView, StoredData, localized};
+use netsplit_sim::view::{ClusterView, Detail, Item, NodeView, StoredData, TableRow, localized};
 
 use super::server::Server;
 use netsplit_parts::declare::gauge;
@@ -49,14 +49,19 @@ pub(super) fn node(server: &Server, status: &NodeStatus, detail: Detail) -> Node
         if status.up {
             view.items.push(Item::fact("sessions", server.store.session_count().to_string()));
             views::add_follower_table(replica, &mut view);
-            let rows = server
-                .store
-                .iter()
-                .map(|(key, value)| TableRow { name: names::format_key(key), value: names::format_value(value), hue: 0 });
+            let rows = server.store.iter().map(|(key, value)| TableRow {
+                name: names::format_key(key),
+                value: names::format_value(value),
+                hue: 0,
+            });
             view.items.push(Item::Table { label: "values", rows: rows.collect() });
         }
         let rows = views::visible_entries(replica);
-        let rows = rows.map(|(index, entry)| TableRow { name: index.to_string(), value: content(entry), hue: entry.term as u32 });
+        let rows = rows.map(|(index, entry)| TableRow {
+            name: index.to_string(),
+            value: content(entry),
+            hue: entry.term as u32,
+        });
         view.items.push(Item::Table { label: "log", rows: rows.collect() });
     }
     view

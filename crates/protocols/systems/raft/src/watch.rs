@@ -179,7 +179,7 @@ impl Watch {
     fn check_log_matching(&mut self, replica: &Replica) -> Option<Violation> {
         let log = &replica.log;
         let first_changed = replica.lowest_changed_index.unwrap_or(log.last_index() + 1);
-for index in first_changed.max(log.base_index() + 1)..=log.last_index() {
+        for index in first_changed.max(log.base_index() + 1)..=log.last_index() {
             let Some(entry) = log.get(index) else { continue };
             let fingerprint = (entry.digest(), log.term_at(index - 1));
             self.entries.add(index, Map::new());

@@ -65,8 +65,9 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::keyhash::redis_slot;
 use netsplit_parts::names;
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{ServerCount, ProductName, 
-    Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, Needs, REPLICATION, SHARDING, Setup, System,
+use netsplit_parts::record::{
+    Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, Needs, ProductName, REPLICATION, SHARDING,
+    ServerCount, Setup, System,
 };
 
 /// Everything that this crate registers.

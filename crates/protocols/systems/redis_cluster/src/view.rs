@@ -2,9 +2,9 @@
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{LaneBand, PeerState, HashStep, TableRow, 
-    Body, ClusterView, Detail, Item, KeyLocation, KeyRange, Mark, NodeView, Partitioning, RingArc,
-    ServerShare, StoredData, Text, localized,
+use netsplit_sim::view::{
+    Body, ClusterView, Detail, HashStep, Item, KeyLocation, KeyRange, LaneBand, Mark, NodeView, Partitioning,
+    PeerState, RingArc, ServerShare, StoredData, TableRow, Text, localized,
 };
 
 use super::replicate::Link;
@@ -90,16 +90,24 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
             State::Suspected => ("fail?", 2),
             State::Failed => ("fail", 1),
         };
-        let rows = server
-            .peers
-            .iter()
-            .map(|(node, peer)| PeerState { node: *node, state: state(peer.state).0.to_owned(), hue: state(peer.state).1 });
+        let rows = server.peers.iter().map(|(node, peer)| PeerState {
+            node: *node,
+            state: state(peer.state).0.to_owned(),
+            hue: state(peer.state).1,
+        });
         view.items.push(Item::Matrix { label: "redis-peers", peers: rows.collect() });
     }
     let current_values = server.data.items.iter().filter_map(|(key, values)| Some((key, values.last()?)));
     let rows = current_values.map(|(key, value)| {
         let slot = server.plan.slot_of(*key);
-        TableRow { name: describe_key(*key, server.plan.config.tags), value: localized("phrase-value-in-slot", &[("value", &names::format_value(*value)), ("slot", &slot)]), hue: 0 }
+        TableRow {
+            name: describe_key(*key, server.plan.config.tags),
+            value: localized(
+                "phrase-value-in-slot",
+                &[("value", &names::format_value(*value)), ("slot", &slot)],
+            ),
+            hue: 0,
+        }
     });
     view.items.push(Item::Table { label: "values", rows: rows.collect() });
     view
@@ -202,7 +210,11 @@ impl Overview for Server {
         for (node, server) in masters {
             let count = slots.count(*node);
             if count > 0 || !server.slots.of(*node).is_empty() {
-                view.bands.push(LaneBand { lane: "masters", label: format!("n{}", node + 1), hue: server.myself.shard + 1 });
+                view.bands.push(LaneBand {
+                    lane: "masters",
+                    label: format!("n{}", node + 1),
+                    hue: server.myself.shard + 1,
+                });
             }
             let keys = server.data.items.len() as u64;
             let requests = server.served;
@@ -233,7 +245,10 @@ impl Overview for Server {
             owner.and_then(|owner| servers.iter().find(|(node, _)| *node == owner)?.1.migrating.owner(slot));
         let replica_servers =
             running.iter().filter(|(_, server)| owner.is_some() && server.myself.master == owner);
-        let mut hash = vec![HashStep { label: "CRC16", value: format!("{crc:#06x}") }, HashStep { label: "redis-slot", value: slot.to_string() }];
+        let mut hash = vec![
+            HashStep { label: "CRC16", value: format!("{crc:#06x}") },
+            HashStep { label: "redis-slot", value: slot.to_string() },
+        ];
         if tag.len() < text.len() {
             hash.insert(0, HashStep { label: "redis-tag", value: String::from_utf8_lossy(tag).into_owned() });
         }

@@ -41,7 +41,9 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{ServerCount, Algorithm, Invariant, LEADER_ELECTION, Setup, Start, System, Uses};
+use netsplit_parts::record::{
+    Algorithm, Invariant, LEADER_ELECTION, ServerCount, Setup, Start, System, Uses,
+};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 const ORDER: Purpose = Purpose::named("ring.order");

@@ -1,7 +1,7 @@
 //! Node views and metrics of the ring.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
-use netsplit_sim::view::{LaneBand, Body, ClusterView, Detail, Item, Mark, NodeView, localized};
+use netsplit_sim::view::{Body, ClusterView, Detail, Item, LaneBand, Mark, NodeView, localized};
 
 use super::server::Server;
 use netsplit_parts::declare::gauge;

@@ -53,8 +53,9 @@ use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{ServerCount, FormerMessage, 
-    Algorithm, Cap, Hues, Invariant, LOAD_BALANCING, Needs, SHARDING, Setup, Start, System, Uses,
+use netsplit_parts::record::{
+    Algorithm, Cap, FormerMessage, Hues, Invariant, LOAD_BALANCING, Needs, SHARDING, ServerCount, Setup,
+    Start, System, Uses,
 };
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
@@ -85,7 +86,11 @@ static SEARCH: Algorithm = Algorithm {
     ],
     operations: &[Object::SEARCH],
     messages: &concat_kinds::<{ REQUESTS.len() + Scatter::KINDS.len() }>(&[REQUESTS, Scatter::KINDS]),
-    former: &[FormerMessage { name: "Second copy", successor: Some("Hedged query") }, FormerMessage { name: "Begun", successor: Some("Query started") }, FormerMessage { name: "Dropped", successor: Some("Query dropped") }],
+    former: &[
+        FormerMessage { name: "Second copy", successor: Some("Hedged query") },
+        FormerMessage { name: "Begun", successor: Some("Query started") },
+        FormerMessage { name: "Dropped", successor: Some("Query dropped") },
+    ],
     layout: Layout::Tiers,
     hues: Hues::Shards,
     uses: |_| Uses::WORK,

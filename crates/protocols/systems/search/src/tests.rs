@@ -1,10 +1,10 @@
 //! Unit tests: the cost of a search, published tail latencies, and correct results under random faults.
 
 use netsplit_parts::workload::{Arrivals, Workload};
-use netsplit_sim::distribution::MixtureComponent;
 use netsplit_sim::Simulation;
 use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
+use netsplit_sim::distribution::MixtureComponent;
 use netsplit_sim::draw;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
 use netsplit_sim::history::{Cause, Observation, ObservationKind, Outcome};
@@ -27,7 +27,10 @@ fn baseline() -> SetupBuilder {
 /// A service time of 1 s for one query in `one_in`, and 10 ms for the rest.
 fn slow(one_in: f64) -> Value {
     let (usual, long) = (Distribution::Constant(10 * MILLISECOND), Distribution::Constant(SECOND));
-    Value::Distribution(Distribution::Mixture(vec![MixtureComponent { weight: 1.0 - 1.0 / one_in, distribution: usual }, MixtureComponent { weight: 1.0 / one_in, distribution: long }]))
+    Value::Distribution(Distribution::Mixture(vec![
+        MixtureComponent { weight: 1.0 - 1.0 / one_in, distribution: usual },
+        MixtureComponent { weight: 1.0 / one_in, distribution: long },
+    ]))
 }
 
 fn crash(leaves: &[u32], host: bool) -> Fault {
@@ -163,8 +166,12 @@ fn hedged_and_tied_requests_cut_the_tail() {
     assert!(off > SECOND && hedged < 60 * MILLISECOND && work < 1.1, "{off} {hedged} {work}");
     // With queueing, only the leaf that is free first does the work.
     let [short, long] = [10, 200].map(|ms| Distribution::Constant(ms * MILLISECOND));
-    let busy =
-        || Value::Distribution(Distribution::Mixture(vec![MixtureComponent { weight: 0.95, distribution: short.clone() }, MixtureComponent { weight: 0.05, distribution: long.clone() }]));
+    let busy = || {
+        Value::Distribution(Distribution::Mixture(vec![
+            MixtureComponent { weight: 0.95, distribution: short.clone() },
+            MixtureComponent { weight: 0.05, distribution: long.clone() },
+        ]))
+    };
     let (off, _) = tail("off", busy(), 1);
     let (tied, work) = tail("tied", busy(), 1);
     assert!((tied as f64) < 0.9 * off as f64 && work < 1.1, "{off} {tied} {work}");

@@ -2,9 +2,9 @@
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{NodeBadge, HashStep, LaneBand, WorkQueue, 
-    Body, Cell, ClusterView, Detail, Group, Item, KeyLocation, KeyRange, NodeView, Partitioning, ServerShare,
-    Text, localized,
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, Group, HashStep, Item, KeyLocation, KeyRange, LaneBand, NodeBadge,
+    NodeView, Partitioning, ServerShare, Text, WorkQueue, localized,
 };
 
 use super::index::place;
@@ -144,7 +144,11 @@ impl Overview for Member {
         };
         ClusterView {
             bands: on_probation()
-                .map(|(index, leaf)| LaneBand { lane: "probation", label: format!("n{index}"), hue: leaf.shard + 1 })
+                .map(|(index, leaf)| LaneBand {
+                    lane: "probation",
+                    label: format!("n{index}"),
+                    hue: leaf.shard + 1,
+                })
                 .collect(),
             values: measured.values(),
             partitioning: Partitioning {
@@ -173,7 +177,10 @@ impl Overview for Member {
         let text: Vec<&str> =
             text.iter().map(|word| netsplit_parts::corpus::WORDS[usize::from(*word)]).collect();
         Some(KeyLocation {
-            hash: vec![HashStep { label: "search-shard", value: (shard + 1).to_string() }, HashStep { label: "search-text", value: text.join(" ") }],
+            hash: vec![
+                HashStep { label: "search-shard", value: (shard + 1).to_string() },
+                HashStep { label: "search-text", value: text.join(" ") },
+            ],
             owner: leaves.next(),
             replicas: leaves.collect(),
             route: vec![Text::new("search-way")],

@@ -36,7 +36,10 @@ const IGNORED_PARAMS: &[Rule] = &[
         "replication confirm tells own_disk wal_writer_delay commit cancel_on_timeout fallback apply",
         NO_WRITES,
     ),
-    ("confirmations standbys wal_sender_timeout commit cancel_on_timeout", Is { setting: "replication", values: "asynchronous" }),
+    (
+        "confirmations standbys wal_sender_timeout commit cancel_on_timeout",
+        Is { setting: "replication", values: "asynchronous" },
+    ),
     ("fallback", Is { setting: "replication", values: "asynchronous synchronous" }),
     ("max_lag max_lag_time", Is { setting: "failover", values: "by_hand" }),
     ("wal_sender_timeout", Is { setting: "standbys", values: "any" }),

@@ -18,7 +18,7 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::host::build_hosted;
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{ServerCount, Algorithm, Setup};
+use netsplit_parts::record::{Algorithm, ServerCount, Setup};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// Asynchronous primary-backup: acknowledges a write once it is on the primary's disk.

@@ -52,7 +52,7 @@ use netsplit_parts::declare::{concat_kinds, count, duration, switch};
 use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::NodeParams;
-use netsplit_parts::record::{ProductName, Algorithm, Cap, Invariant, Needs, Setup, System};
+use netsplit_parts::record::{Algorithm, Cap, Invariant, Needs, ProductName, Setup, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// Everything that this crate registers.
@@ -80,7 +80,11 @@ pub static SINGLE_LEADER: Algorithm = Algorithm {
     nodes: netsplit_parts::ranges::SINGLE_LEADER_NODES,
     params: Config::TABLE,
     aliases: aliases::ALIASES,
-    products: &[ProductName { name: "postgres", preset: Some("postgres_local") }, ProductName { name: "postgresql", preset: Some("postgres_local") }, ProductName { name: "mysql", preset: Some("alone") }],
+    products: &[
+        ProductName { name: "postgres", preset: Some("postgres_local") },
+        ProductName { name: "postgresql", preset: Some("postgres_local") },
+        ProductName { name: "mysql", preset: Some("alone") },
+    ],
     leader: netsplit_parts::record::Leader::Marked("server"),
     presets: presets::PRESETS,
     messages: &concat_kinds::<{ REQUESTS.len() + ReplicationMessage::KINDS.len() + 1 }>(&[

@@ -390,7 +390,9 @@ impl Node for Server {
     fn receive(&mut self, from: NodeId, message: Envelope<ReplicationMessage>, ctx: &mut Ctx<'_, Self>) {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
-            Envelope::Client(ClientMessage::Cancel { client, number, .. }) => self.cancel(client, number, ctx),
+            Envelope::Client(ClientMessage::Cancel { client, number, .. }) => {
+                self.cancel(client, number, ctx)
+            }
             Envelope::Client(ClientMessage::Reply(_)) => {}
             Envelope::Server(ReplicationMessage::Replicate(position, entries)) => {
                 self.handle_leader_message(from, position, &entries, ctx)

@@ -6,8 +6,9 @@ use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::{Nanos, SECOND};
-use netsplit_sim::view::{LaneBand, PeerState, TableRow, 
-    Body, Cell, ClusterView, Detail, Item, Mark, NodeView, Remedy, StoredData, Text, UnsafeWrites, localized,
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, Item, LaneBand, Mark, NodeView, PeerState, Remedy, StoredData, TableRow,
+    Text, UnsafeWrites, localized,
 };
 
 use super::lag::blocked_successor;
@@ -85,21 +86,28 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
         if !is_leader && server.rules.auto_failover {
             let silence = status.elapsed.saturating_sub(server.last_leader_contact);
             let remaining = server.rules.failover_timeout.saturating_sub(silence);
-            view.items.push(Item::Timer { label: "failover", remaining, total: server.rules.failover_timeout });
+            view.items.push(Item::Timer {
+                label: "failover",
+                remaining,
+                total: server.rules.failover_timeout,
+            });
         }
     }
     if status.up {
         view.items.push(Item::fact("sl-lost", server.lost.to_string()));
     }
     if detail == Detail::Full {
-        let rows = server.followers.iter().map(|(peer, follower)| {
-            PeerState { node: *peer, state: localized("phrase-stored", &[("number", &follower.confirmed)]), hue: 0 }
+        let rows = server.followers.iter().map(|(peer, follower)| PeerState {
+            node: *peer,
+            state: localized("phrase-stored", &[("number", &follower.confirmed)]),
+            hue: 0,
         });
         view.items.push(Item::Matrix { label: "sl-followers", peers: rows.collect() });
-        let rows = server
-            .values
-            .iter()
-            .map(|(key, value)| TableRow { name: names::format_key(*key), value: names::format_value(*value), hue: 0 });
+        let rows = server.values.iter().map(|(key, value)| TableRow {
+            name: names::format_key(*key),
+            value: names::format_value(*value),
+            hue: 0,
+        });
         view.items.push(Item::Table { label: "values", rows: rows.collect() });
     }
     view
@@ -132,10 +140,14 @@ impl Overview for Server {
         let mut view = ClusterView::default();
         for (index, server) in servers {
             if server.leads() && up[*index] {
-                view.bands.push(LaneBand { lane: "primaries", label: localized(
+                view.bands.push(LaneBand {
+                    lane: "primaries",
+                    label: localized(
                         "phrase-node-epoch",
                         &[("node", &format_args!("n{}", index + 1)), ("epoch", &server.epoch)],
-                    ), hue: server.epoch as u32 });
+                    ),
+                    hue: server.epoch as u32,
+                });
             }
         }
         let longest_log = servers.iter().map(|(_, server)| server.log.len() as u64).max().unwrap_or(0);

@@ -15,7 +15,7 @@ mod watch;
 use netsplit_parts::declare::{concat_kinds, duration, real, switch};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::process::{self, LINK_KINDS, invariant, promise_if};
-use netsplit_parts::record::{ServerCount, Algorithm, Setup, System};
+use netsplit_parts::record::{Algorithm, ServerCount, Setup, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::Simulation;
 use netsplit_sim::declare::{Promise, Settings};

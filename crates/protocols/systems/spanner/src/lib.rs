@@ -47,8 +47,9 @@ use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Hosted, library_cluster};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{NodeZone, ServerCount, 
-    Algorithm, Hues, Invariant, Leader, Needs, REPLICATION, SHARDING, Setup, System, TRANSACTIONS, Uses,
+use netsplit_parts::record::{
+    Algorithm, Hues, Invariant, Leader, Needs, REPLICATION, SHARDING, ServerCount, Setup, System,
+    TRANSACTIONS, Uses,
 };
 use netsplit_parts::truetime::TrueTime;
 use netsplit_parts::{build_on_demand, choices, parameters};

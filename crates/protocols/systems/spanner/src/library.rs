@@ -282,11 +282,7 @@ impl Library {
         if let Some(pending) = self.pending.remove(&number) {
             let (from, until, steps) = (*pending.started, ctx.elapsed(), Arc::clone(&pending.steps));
             self.recent.finished = Some(Finished { number, steps, from, until, timestamp });
-            self.recent.ended(Period {
-                from,
-                until,
-                outcome: RequestOutcome::answered_after(until - from),
-            });
+            self.recent.ended(Period { from, until, outcome: RequestOutcome::answered_after(until - from) });
             let list = ctx.store_list(&pending.read_results());
             pending.request.reply(Answer::Ok(Some(list)), ctx);
         }

@@ -7,7 +7,7 @@ use netsplit_sim::node::{Ctx, NodeId, NodeStatus, Storage};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos};
-use netsplit_sim::view::{LaneBand, NodeBadge, ClusterView, Detail, NodeView, Text, localized};
+use netsplit_sim::view::{ClusterView, Detail, LaneBand, NodeBadge, NodeView, Text, localized};
 
 use super::Config;
 use super::leader::Stage;
@@ -287,19 +287,32 @@ impl Overview for Member {
                         leader_state.active.keys().filter(|txn| !leader_state.locks.has_all(**txn)).count()
                             as f64;
                     for lock in leader_state.locks.all.iter().filter(|lock| !lock.held) {
-                        view.bands.push(LaneBand { lane: "commit_wait", label: localized(
+                        view.bands.push(LaneBand {
+                            lane: "commit_wait",
+                            label: localized(
                                 "phrase-waits-for-lock",
                                 &[("transaction", &lock.txn.name()), ("key", &names::format_key(lock.key))],
-                            ), hue });
-                        view.badges.push(NodeBadge { node: lock.txn.node(replica.nodes).0, id: "waits_for_a_lock" });
+                            ),
+                            hue,
+                        });
+                        view.badges
+                            .push(NodeBadge { node: lock.txn.node(replica.nodes).0, id: "waits_for_a_lock" });
                     }
                     let prepared = |active: &&super::leader::ActiveTxn| active.stage == Stage::Prepared;
                     measured.prepared += leader_state.active.values().filter(prepared).count() as f64;
-                    view.bands.push(LaneBand { lane: "leaders", label: format!("{name}: n{}", index + 1), hue });
+                    view.bands.push(LaneBand {
+                        lane: "leaders",
+                        label: format!("{name}: n{}", index + 1),
+                        hue,
+                    });
                 }
                 if let Some(record) = replica.commit_wait() {
                     measured.commit_wait += 1.0;
-                    view.bands.push(LaneBand { lane: "commit_wait", label: localized("phrase-in-commit-wait", &[("transaction", &record.txn.name())]), hue });
+                    view.bands.push(LaneBand {
+                        lane: "commit_wait",
+                        label: localized("phrase-in-commit-wait", &[("transaction", &record.txn.name())]),
+                        hue,
+                    });
                 }
             }
         }

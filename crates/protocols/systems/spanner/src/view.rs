@@ -1,8 +1,8 @@
 //! How servers and clients are displayed.
 
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{TableRow, 
-    Body, Cell, Detail, IntervalStyle, Item, Mark, NodeView, Text, TimelineInterval, localized,
+use netsplit_sim::view::{
+    Body, Cell, Detail, IntervalStyle, Item, Mark, NodeView, TableRow, Text, TimelineInterval, localized,
 };
 
 use super::library::{Library, Stage};
@@ -125,7 +125,8 @@ fn add_details(server: &Server, status: &NodeStatus, view: &mut NodeView) {
             let safe = localized(id, &[("seconds", &seconds(replica.store.safe_time()))]);
             TableRow { name: group_name(replica.group), value: safe, hue: replica.group + 1 }
         };
-        view.items.push(Item::Table { label: "spanner-groups", rows: server.replicas.iter().map(safe).collect() });
+        view.items
+            .push(Item::Table { label: "spanner-groups", rows: server.replicas.iter().map(safe).collect() });
         let locks =
             server.replicas.iter().filter_map(|replica| Some((replica, replica.leader_state.as_ref()?)));
         let rows = locks.flat_map(|(replica, leader_state)| {
@@ -135,16 +136,20 @@ fn add_details(server: &Server, status: &NodeStatus, view: &mut NodeView) {
                     (true, false) => "phrase-transaction-reads",
                     (false, _) => "phrase-transaction-waits",
                 };
-                TableRow { name: names::format_key(lock.key), value: localized(activity, &[("transaction", &lock.txn.name())]), hue: replica.group + 1 }
+                TableRow {
+                    name: names::format_key(lock.key),
+                    value: localized(activity, &[("transaction", &lock.txn.name())]),
+                    hue: replica.group + 1,
+                }
             })
         });
         view.items.push(Item::Table { label: "spanner-locks", rows: rows.collect() });
         let lists = server.replicas.iter().flat_map(|replica| {
-            replica
-                .store
-                .lists
-                .iter()
-                .map(|(key, list)| TableRow { name: names::format_key(*key), value: format_tail(list), hue: replica.group + 1 })
+            replica.store.lists.iter().map(|(key, list)| TableRow {
+                name: names::format_key(*key),
+                value: format_tail(list),
+                hue: replica.group + 1,
+            })
         });
         view.items.push(Item::Table { label: "values", rows: lists.collect() });
     } else {
@@ -152,7 +157,8 @@ fn add_details(server: &Server, status: &NodeStatus, view: &mut NodeView) {
             let slots = localized("phrase-records", &[("number", &replica.core.decided())]);
             TableRow { name: group_name(replica.group), value: slots, hue: replica.group + 1 }
         };
-        view.items.push(Item::Table { label: "spanner-log", rows: server.replicas.iter().map(slots).collect() });
+        view.items
+            .push(Item::Table { label: "spanner-log", rows: server.replicas.iter().map(slots).collect() });
     }
 }
 

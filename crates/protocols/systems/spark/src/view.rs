@@ -5,7 +5,9 @@ use netsplit_parts::measures;
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small;
 use netsplit_sim::time::SECOND;
-use netsplit_sim::view::{LaneBand, TableRow, Body, ClusterView, Detail, Item, NodeView, Remedy, Text, localized};
+use netsplit_sim::view::{
+    Body, ClusterView, Detail, Item, LaneBand, NodeView, Remedy, TableRow, Text, localized,
+};
 
 use crate::SUBMIT_JOB;
 use crate::driver::{Driver, JobState};
@@ -56,11 +58,17 @@ pub(crate) fn overview(members: Members<'_>, is_up: &[bool]) -> ClusterView {
     };
     let running = driver.history.stages.iter().filter(|attempt| attempt.to.is_none() && driver.has_job());
     let operators = running.map(|attempt| driver.env.plan.stage(attempt.of.stage).operator);
-    let stages = operators.map(|operator| LaneBand { lane: STAGE_LANE, label: operator.name().to_owned(), hue: stage_hue(operator) });
+    let stages = operators.map(|operator| LaneBand {
+        lane: STAGE_LANE,
+        label: operator.name().to_owned(),
+        hue: stage_hue(operator),
+    });
     // A crashed host is already on the timeline as a fault.
     let down = members.hosts().filter(|(node, host)| is_up[*node as usize] && host.executor.is_none());
-    let failures = down.map(|(node, _)| {
-        LaneBand { lane: FAILURE_LANE, label: localized("phrase-spark-no-executor", &[("host", &host_name(node))]), hue: FAILURE_HUE }
+    let failures = down.map(|(node, _)| LaneBand {
+        lane: FAILURE_LANE,
+        label: localized("phrase-spark-no-executor", &[("host", &host_name(node))]),
+        hue: FAILURE_HUE,
     });
     let remedy = remedy(driver).filter(|_| is_up[driver.env.driver().index()]);
     ClusterView {
@@ -155,8 +163,10 @@ pub(crate) fn host(host: &Host, status: &NodeStatus, detail: Detail) -> NodeView
     view.items.push(Item::fact("spark-map-files", host.files.len().to_string()));
     if detail == Detail::Full && status.up {
         view.items.push(Item::fact("spark-served-files", host.served_file_count().to_string()));
-        view.items
-            .push(Item::Table { label: "spark-tasks", rows: host.tasks.values().map(|task| task_row(host, task)).collect() });
+        view.items.push(Item::Table {
+            label: "spark-tasks",
+            rows: host.tasks.values().map(|task| task_row(host, task)).collect(),
+        });
         view.items.extend(input_sample(host));
     }
     view
@@ -208,5 +218,8 @@ fn result_sample(store: &Store) -> Item {
         };
         TableRow { name: plan.key_name(key as u16), value, hue: 0 }
     });
-    Item::Table { label: if actual.is_some() { "spark-top-rows" } else { "spark-expected-rows" }, rows: rows.collect() }
+    Item::Table {
+        label: if actual.is_some() { "spark-top-rows" } else { "spark-expected-rows" },
+        rows: rows.collect(),
+    }
 }

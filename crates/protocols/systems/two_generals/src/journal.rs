@@ -35,7 +35,7 @@ impl Journal {
     pub(crate) fn begin_round(&mut self, now: DisplayOnly<Nanos>, round: u64) {
         self.entries.retain(|(at, _)| *at >= self.round_start);
         self.round = round;
-self.round_start = *now;
+        self.round_start = *now;
     }
 
     pub(crate) fn push(&mut self, now: DisplayOnly<Nanos>, entry: Entry) {

@@ -16,7 +16,7 @@ mod watch;
 use netsplit_parts::declare::{count, duration, real};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::process::{self, invariant, promise};
-use netsplit_parts::record::{ServerCount, Algorithm, Hues, Setup, Start, System, Uses};
+use netsplit_parts::record::{Algorithm, Hues, ServerCount, Setup, Start, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::declare::{Promise, Value};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};

@@ -4,7 +4,7 @@
 
 use netsplit_parts::process::diagram;
 use netsplit_sim::node::Message as _;
-use netsplit_sim::scene::space_time::{LanePoint, Arrow, Event, Lane, Line, Sample, SpaceTime, Symbol};
+use netsplit_sim::scene::space_time::{Arrow, Event, Lane, LanePoint, Line, Sample, SpaceTime, Symbol};
 use netsplit_sim::scene::{Counter, Header, Note, Scene, SceneContext, Tone};
 use netsplit_sim::text;
 
@@ -64,9 +64,14 @@ fn add_entries(board: &mut SpaceTime, general: &General, peer: &General, context
                 }
                 board.events.push(event.symbol(Symbol::SmallDot));
             }
-            Entry::Arrived(messenger) => {
-                add_arrow(board, Arrow::new(LanePoint { lane: peer.me.index(), position: *messenger.sent_at }, LanePoint { lane, position: at }), messenger)
-            }
+            Entry::Arrived(messenger) => add_arrow(
+                board,
+                Arrow::new(
+                    LanePoint { lane: peer.me.index(), position: *messenger.sent_at },
+                    LanePoint { lane, position: at },
+                ),
+                messenger,
+            ),
             Entry::Learned(step) => {
                 board.events.push(event.label(knowledge(general, step, context)).id(step_id(step)))
             }

@@ -8,7 +8,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
-use netsplit_sim::history::{Conditional, Cause, Function};
+use netsplit_sim::history::{Cause, Conditional, Function};
 use netsplit_sim::node::{NodeId, NodeStatus, Storage};
 use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
@@ -173,7 +173,11 @@ impl Coordinator {
         };
         let Refusal::OlderTransaction(blocker) = reason else {
             let lacks_funds = reason == Refusal::InsufficientFunds;
-            let answer = if lacks_funds { Answer::Ok(Conditional::DECLINED) } else { Answer::Refused(Cause::Unavailable) };
+            let answer = if lacks_funds {
+                Answer::Ok(Conditional::DECLINED)
+            } else {
+                Answer::Refused(Cause::Unavailable)
+            };
             return self.finish(txn, answer, ctx);
         };
         let others = active.task.participants(self.participants).into_iter().filter(|node| *node != from);

@@ -42,8 +42,8 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_params::{NodeParams, Nodes};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{ServerCount, 
-    Algorithm, Invariant, Leader, Needs, REPLICATION, Setup, Start, System, TRANSACTIONS,
+use netsplit_parts::record::{
+    Algorithm, Invariant, Leader, Needs, REPLICATION, ServerCount, Setup, Start, System, TRANSACTIONS,
 };
 use netsplit_parts::{build_on_demand, choices, parameters};
 

@@ -12,7 +12,7 @@ use netsplit_sim::node::{NodeId, NodeStatus, Storage};
 use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{TableRow, Body, Detail, Item, Mark, NodeView, Text, localized};
+use netsplit_sim::view::{Body, Detail, Item, Mark, NodeView, TableRow, Text, localized};
 
 use super::ledger::{Ledger, Prepared, Record};
 use super::message::{COORDINATOR, Refusal, Task, TwoPhase, Txn, owner};
@@ -330,8 +330,10 @@ impl Role<Server> for Participant {
         if detail == Detail::Full {
             let locked = self.locked_accounts();
             let rows = self.balances().into_iter();
-            let rows = rows.map(|(account, balance)| {
-                TableRow { name: names::format_key(account), value: balance.to_string(), hue: locked.contains(&account).into() }
+            let rows = rows.map(|(account, balance)| TableRow {
+                name: names::format_key(account),
+                value: balance.to_string(),
+                hue: locked.contains(&account).into(),
             });
             view.items.push(Item::Table { label: "two-phase-accounts", rows: rows.collect() });
         }

@@ -2,7 +2,7 @@
 
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{LaneBand, ClusterView};
+use netsplit_sim::view::{ClusterView, LaneBand};
 
 use super::coordinator::Coordinator;
 use super::ledger::Ledger;
@@ -59,7 +59,11 @@ impl Overview for Server {
             measured.in_doubt += participant.in_doubt.len() as f64;
             measured.waiting += participant.waiting.len() as f64;
             if !participant.in_doubt.is_empty() {
-                view.bands.push(LaneBand { lane: "in_doubt", label: name(NodeId(index as u32)), hue: index as u32 + 1 });
+                view.bands.push(LaneBand {
+                    lane: "in_doubt",
+                    label: name(NodeId(index as u32)),
+                    hue: index as u32 + 1,
+                });
             }
         }
         view.values = measured.values();

@@ -32,8 +32,8 @@ mod watch;
 
 use std::sync::Arc;
 
-use netsplit_sim::core::KeepaliveTimeout;
 use netsplit_sim::Cluster;
+use netsplit_sim::core::KeepaliveTimeout;
 use netsplit_sim::declare::{ActionKind, NodeRole, Value};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::SECOND;
@@ -117,7 +117,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         meta.sync_time = config.sync.clone();
         // The socket read timeout after synchronization (`setSoTimeout` in Learner.java and
         // LearnerHandler.java).
-        meta.keepalive_timeouts = vec![KeepaliveTimeout { peer_role: 0, timeout: config.sync_limit * config.tick }];
+        meta.keepalive_timeouts =
+            vec![KeepaliveTimeout { peer_role: 0, timeout: config.sync_limit * config.tick }];
         let peers = servers.iter().copied().filter(|peer| peer != server).collect();
         nodes.push((meta, Member::Server(Box::new(Server::new(Arc::new(config), *server, peers)))));
     }

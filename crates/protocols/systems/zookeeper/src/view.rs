@@ -2,8 +2,9 @@
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small;
-use netsplit_sim::view::{LaneBand, PeerState, TableRow, 
-    Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, TreeRow, localized,
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, Item, LaneBand, Mark, NodeView, PeerState, StoredData, TableRow,
+    TreeRow, localized,
 };
 
 use super::Member;
@@ -96,8 +97,11 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
     } else {
         add_fact(&mut view, "zk-accepted", server.accepted_epoch.to_string());
     }
-    let rows =
-        recent.iter().map(|txn| TableRow { name: format_zxid(txn.zxid), value: format_change(&txn.change), hue: epoch(txn.zxid) as u32 });
+    let rows = recent.iter().map(|txn| TableRow {
+        name: format_zxid(txn.zxid),
+        value: format_change(&txn.change),
+        hue: epoch(txn.zxid) as u32,
+    });
     view.items.push(Item::Table { label: "log", rows: rows.collect() });
     view
 }
@@ -196,7 +200,11 @@ pub(super) fn contender(client: &Contender, status: &NodeStatus, detail: Detail)
     if !client.connected() {
         let silent = status.elapsed.saturating_sub(client.last_heard());
         let timeout = client.config.timeout;
-        view.items.push(Item::Timer { label: "zk-session-left", remaining: timeout.saturating_sub(silent), total: timeout });
+        view.items.push(Item::Timer {
+            label: "zk-session-left",
+            remaining: timeout.saturating_sub(silent),
+            total: timeout,
+        });
     }
     add_fact(&mut view, "zk-events", client.events.to_string());
     add_fact(&mut view, "zk-held", client.acquisitions.to_string());
@@ -229,10 +237,14 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
                 if server.established() {
                     leaders += 1;
                     let epoch = server.epoch();
-                    view.bands.push(LaneBand { lane: "leaders", label: localized(
+                    view.bands.push(LaneBand {
+                        lane: "leaders",
+                        label: localized(
                             "phrase-node-epoch",
                             &[("node", &format_args!("n{}", at + 1)), ("epoch", &epoch)],
-                        ), hue: epoch as u32 });
+                        ),
+                        hue: epoch as u32,
+                    });
                 }
             }
             Member::Contender(client) => {
@@ -240,7 +252,11 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
                 if client.holds {
                     holders += 1;
                     let child = client.child.unwrap_or(0);
-                    view.bands.push(LaneBand { lane: "holders", label: format!("p{}", at + 1 - server_count), hue: child });
+                    view.bands.push(LaneBand {
+                        lane: "holders",
+                        label: format!("p{}", at + 1 - server_count),
+                        hue: child,
+                    });
                 }
             }
         }

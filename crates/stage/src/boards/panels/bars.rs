@@ -1,6 +1,6 @@
 //! Draws rows of segments on a common scale, each followed by its remark.
 
-use netsplit_sim::scene::{BarSegment, Bar, Chip, Fill, Note};
+use netsplit_sim::scene::{Bar, BarSegment, Chip, Fill, Note};
 
 use super::{ROW_FONT, draw_names, name_width};
 use crate::geometry::{Rect, point, rect};

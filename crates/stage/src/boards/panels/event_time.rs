@@ -1,7 +1,7 @@
 //! Draws watermarks as arrows on an axis of event time, and the windows that they close.
 
 use netsplit_sim::draw;
-use netsplit_sim::scene::{BarSegment, Bar, EventTime, Fill, TimeWindow, Tone, duration};
+use netsplit_sim::scene::{Bar, BarSegment, EventTime, Fill, TimeWindow, Tone, duration};
 use netsplit_sim::time::Nanos;
 
 use super::{MIN_ROW_HEIGHT, ROW_FONT, draw_names, name_width};

@@ -3,7 +3,7 @@
 mod bars;
 mod event_time;
 
-use netsplit_sim::scene::{BarSegment, Bar, BoardKind, Fill, Panel, duration};
+use netsplit_sim::scene::{Bar, BarSegment, BoardKind, Fill, Panel, duration};
 use netsplit_sim::text;
 
 use super::{BOTTOM_MARGIN, TITLE_HEIGHT, headers, select};
@@ -108,7 +108,8 @@ pub(crate) fn describe(snapshot: &Snapshot, panels: &[Panel], lines: &mut Vec<St
             lines.push(words.sentence(&panel.title, &[&panel.subtitle]));
         }
         for row in &panel.bars {
-            let segments = row.segments.iter().map(|BarSegment { chip, .. }| chip).filter(|chip| !chip.label.is_empty());
+            let segments =
+                row.segments.iter().map(|BarSegment { chip, .. }| chip).filter(|chip| !chip.label.is_empty());
             let segments = segments.map(|chip| {
                 let amount = text!("speech-segment", what = words.text(&chip.label), number = chip.detail);
                 words.text(if chip.detail.is_empty() { &chip.label } else { &amount })

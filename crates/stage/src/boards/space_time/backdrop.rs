@@ -34,7 +34,15 @@ pub(super) fn draw(painter: &mut Painter<'_>, plot: &Plot<'_>, whole: Rect) {
     }
     for phase in &diagram.phases {
         let color = if painter.is_subject(&phase.id) { Color::INK } else { Color::MUTED };
-        draw_heading(painter, plot, LaneSpan { first: phase.from, last: phase.to }, plot.heading_y(), color, &phase.label, &phase.id);
+        draw_heading(
+            painter,
+            plot,
+            LaneSpan { first: phase.from, last: phase.to },
+            plot.heading_y(),
+            color,
+            &phase.label,
+            &phase.id,
+        );
     }
     for region in &diagram.regions {
         // A region that does not reach the top is named at the bottom.
@@ -64,7 +72,11 @@ fn draw_region(painter: &mut Painter<'_>, plot: &Plot<'_>, region: &Region) {
 }
 
 pub(super) fn cuts(plot: &Plot<'_>) -> impl Iterator<Item = Vec<Point>> {
-    plot.diagram.regions.iter().filter(|region| region.is_cut).map(|region| edge(plot, region, |span| span.last))
+    plot.diagram
+        .regions
+        .iter()
+        .filter(|region| region.is_cut)
+        .map(|region| edge(plot, region, |span| span.last))
 }
 
 /// Returns one side of a region, from the top of the plot to its bottom.

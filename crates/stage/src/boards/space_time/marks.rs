@@ -1,6 +1,6 @@
 //! Draws waits, arrows and events, and their samples for the legend.
 
-use netsplit_sim::scene::space_time::{LanePoint, Arrow, Delivery, Event, Line, Sample, Symbol, Wait};
+use netsplit_sim::scene::space_time::{Arrow, Delivery, Event, LanePoint, Line, Sample, Symbol, Wait};
 use netsplit_sim::scene::{Fill, SpaceTime, Tone};
 
 use super::backdrop::draw_outline;
@@ -43,7 +43,10 @@ fn draw_wait(painter: &mut Painter<'_>, plot: &Plot<'_>, wait: &Wait) -> Label {
     let (left, half) = (plot.x(wait.from), plot.radius());
     let area = rect(left, plot.y(wait.lane) - half, (plot.x(wait.to) - left).max(2.0), half * 2.0);
     let color = painter.color(wait.hue, wait.tone);
-    painter.focus(painter.is_subject(&wait.id) || plot.is_in_spotlight(painter, LanePoint { lane: wait.lane, position: wait.from }));
+    painter.focus(
+        painter.is_subject(&wait.id)
+            || plot.is_in_spotlight(painter, LanePoint { lane: wait.lane, position: wait.from }),
+    );
     draw_bar(painter, area, color);
     painter.taken.push(area);
     painter.anchor(&wait.id, area);
@@ -164,8 +167,7 @@ fn outer_radius(plot: &Plot<'_>, event: &Event) -> f64 {
 fn draw_event(painter: &mut Painter<'_>, plot: &Plot<'_>, event: &Event) -> Label {
     let (center, radius) = (plot.point(event.point()), outer_radius(plot, event));
     let color = if event.is_selected { Color::INK } else { painter.color(event.hue, event.tone) };
-    let is_in_spotlight =
-        painter.is_subject(&event.id) || plot.is_in_spotlight(painter, event.point());
+    let is_in_spotlight = painter.is_subject(&event.id) || plot.is_in_spotlight(painter, event.point());
     painter.focus(is_in_spotlight || event.tone == Tone::Bad);
     if event.is_selected {
         painter.circle(center, radius, Some(Color::SURFACE.into()), Some(color.stroke(2.0)));

@@ -1,7 +1,7 @@
 //! Converts lanes and positions to coordinates, and decides which of them are in the spotlight.
 
-use netsplit_sim::scene::space_time::{LaneSpan, LanePoint};
 use netsplit_sim::scene::SpaceTime;
+use netsplit_sim::scene::space_time::{LanePoint, LaneSpan};
 
 use super::LINE_HEIGHT;
 use crate::boards::headers;
@@ -101,7 +101,11 @@ impl<'a> Plot<'a> {
     }
 
     /// Returns whether the spotlight is on the board, or on a lane, phase or region with this point.
-    pub(crate) fn is_in_spotlight(&self, painter: &Painter<'_>, LanePoint { lane, position: at }: LanePoint) -> bool {
+    pub(crate) fn is_in_spotlight(
+        &self,
+        painter: &Painter<'_>,
+        LanePoint { lane, position: at }: LanePoint,
+    ) -> bool {
         let SpaceTime { phases, regions, .. } = self.diagram;
         let contains = |span: &LaneSpan| (span.first..=span.last).contains(&at);
         painter.is_subject("board")

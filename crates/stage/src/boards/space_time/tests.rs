@@ -1,7 +1,8 @@
 //! Checks the layout of diagrams that use every kind of element.
 
-use netsplit_sim::scene::space_time::{LaneSpan, LanePoint, 
-    Arrow, Button, Delivery, Event, Lane, Outline, Phase, Region, Sample, SideTable, Symbol, Wait,
+use netsplit_sim::scene::space_time::{
+    Arrow, Button, Delivery, Event, Lane, LanePoint, LaneSpan, Outline, Phase, Region, Sample, SideTable,
+    Symbol, Wait,
 };
 use netsplit_sim::scene::{Board, Chip, Header, Layout, Note, SpaceTime, Tone};
 
@@ -25,14 +26,21 @@ fn snapshot(lanes: usize, events: u64) -> Snapshot {
         let event = Event::new(lane, at).id(format!("e{at}")).label("[1, 2, 3]").detail("Lamport 4");
         diagram.events.push(event.is_selectable(true).is_selected(at == 2));
         let delivery = [Delivery::Arrived, Delivery::Lost, Delivery::InFlight(0)][at as usize % 3];
-        diagram
-            .arrows
-            .push(Arrow::new(LanePoint { lane, position: at }, LanePoint { lane: lane * 2 % lanes, position: at + 1 }).label("$25").delivery(delivery));
+        diagram.arrows.push(
+            Arrow::new(
+                LanePoint { lane, position: at },
+                LanePoint { lane: lane * 2 % lanes, position: at + 1 },
+            )
+            .label("$25")
+            .delivery(delivery),
+        );
     }
     diagram.phases =
         (0..events / 5).map(|index| Phase::new("pre-prepare", index * 5, index * 5 + 5)).collect();
     diagram.waits.push(Wait::new(0, 1, 2).label("held"));
-    diagram.regions.push(Region::new("Past".to_owned(), vec![LaneSpan { first: 0, last: 1 }; lanes]).is_cut(true));
+    diagram
+        .regions
+        .push(Region::new("Past".to_owned(), vec![LaneSpan { first: 0, last: 1 }; lanes]).is_cut(true));
     diagram.outlines.push(Outline::new(0, 0, Tone::Bad));
     let row = Chip::new("Channel B to A").detail("$25");
     diagram.table = Some(SideTable::new("State".to_owned(), vec![row.clone(); lanes]).total(row));
@@ -76,7 +84,11 @@ fn an_arrow_from_long_before_an_ordinal_axis_stays_off_its_receivers_lane() {
     let mut diagram = SpaceTime::new("Title".to_owned(), 9_999, 20_000).is_ordinal(true);
     diagram.lanes = (0..2).map(lane).collect();
     diagram.events.push(Event::new(1, 10_000).id("event"));
-    diagram.arrows.push(Arrow::new(LanePoint { lane: 0, position: 0 }, LanePoint { lane: 1, position: 20_000 }).delivery(Delivery::InFlight(0)).id("arrow"));
+    diagram.arrows.push(
+        Arrow::new(LanePoint { lane: 0, position: 0 }, LanePoint { lane: 1, position: 20_000 })
+            .delivery(Delivery::InFlight(0))
+            .id("arrow"),
+    );
     let mut snapshot = snapshot(2, 0);
     snapshot.scene.board = Some(Board::SpaceTime(diagram.into()));
     let picture = Picture::new(&snapshot, &Options::new(1366.0, 479.0));
@@ -90,7 +102,10 @@ fn the_description_explains_colored_symbols_and_keeps_different_messages_apart()
     diagram.lanes = (0..3).map(lane).collect();
     diagram.events.push(Event::new(0, 1).hue(2).label("a1"));
     diagram.legend.push((Sample::Event(Symbol::Dot, 0, Tone::Normal), "Delivery".to_owned()));
-    diagram.arrows = vec![Arrow::new(LanePoint { lane: 0, position: 1 }, LanePoint { lane: 1, position: 2 }).label("$10"), Arrow::new(LanePoint { lane: 0, position: 1 }, LanePoint { lane: 2, position: 2 }).label("$25")];
+    diagram.arrows = vec![
+        Arrow::new(LanePoint { lane: 0, position: 1 }, LanePoint { lane: 1, position: 2 }).label("$10"),
+        Arrow::new(LanePoint { lane: 0, position: 1 }, LanePoint { lane: 2, position: 2 }).label("$25"),
+    ];
     let mut lines = Vec::new();
     super::describe(&Words::new(&snapshot(3, 0)), &diagram, &mut lines);
     for part in ["a1 (Delivery)", "$10", "$25"] {

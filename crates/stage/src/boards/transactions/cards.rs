@@ -51,7 +51,12 @@ pub(super) fn arrange<'a>(
     let slots = (((area.width + arrow) / (MIN_CARD_WIDTH + arrow)) as usize).min(row.versions.len()).max(2);
     let mut versions: Vec<_> = row.versions.iter().enumerate().collect();
     while versions.len() > slots {
-        versions.remove(versions.iter().position(|(_, RowVersion { tag: readers, .. })| readers.label.is_empty()).unwrap_or(0));
+        versions.remove(
+            versions
+                .iter()
+                .position(|(_, RowVersion { tag: readers, .. })| readers.label.is_empty())
+                .unwrap_or(0),
+        );
     }
     let pitch = (area.width + arrow) / slots as f64;
     let tag_room = |text: &str| {

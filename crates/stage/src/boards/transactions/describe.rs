@@ -1,6 +1,6 @@
 //! Puts the board into words, for screen readers.
 
-use netsplit_sim::scene::transactions::{RowVersion, DependencyEdge, Transactions};
+use netsplit_sim::scene::transactions::{DependencyEdge, RowVersion, Transactions};
 use netsplit_sim::scene::{Header, Note};
 use netsplit_sim::text;
 
@@ -31,11 +31,12 @@ pub(crate) fn describe(words: &Words<'_>, board: &Transactions, lines: &mut Vec<
             lines.push(who + ".");
             continue;
         }
-        let versions = row.versions.iter().enumerate().map(|(index, RowVersion { value: version, tag: readers })| {
-            let meaning = row.meanings.get(index).map_or("", String::as_str);
-            let message = text!("speech-row-version", who = who, what = words.text(&version.label));
-            words.sentence(&message, &[meaning, &version.detail, &readers.label])
-        });
+        let versions =
+            row.versions.iter().enumerate().map(|(index, RowVersion { value: version, tag: readers })| {
+                let meaning = row.meanings.get(index).map_or("", String::as_str);
+                let message = text!("speech-row-version", who = who, what = words.text(&version.label));
+                words.sentence(&message, &[meaning, &version.detail, &readers.label])
+            });
         let locks: Vec<String> = row.locks.iter().map(|lock| words.text(&lock.label)).collect();
         let locks = words.fact("speech-locks", &who, &locks.join("; "));
         lines.push(words.row(&who, versions.chain([locks]).collect(), &Note::default()));

@@ -1,7 +1,7 @@
 //! Draws the pointers and hops between the nodes of a ring.
 
-use netsplit_sim::network::DirectedLink;
 use netsplit_sim::math::sqrt;
+use netsplit_sim::network::DirectedLink;
 use netsplit_sim::scene::Tone;
 use netsplit_sim::scene::overlay::{Link, LinkKind, RingOverlay};
 

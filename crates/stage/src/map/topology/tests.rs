@@ -1,4 +1,6 @@
-use netsplit_sim::scene::{ClientServer, Annotation, Board, Chip, Header, Row, Table, Tone, Topology, TopologyShape};
+use netsplit_sim::scene::{
+    Annotation, Board, Chip, ClientServer, Header, Row, Table, Tone, Topology, TopologyShape,
+};
 
 use crate::{Actor, Figure, Options, Partition, Picture, Snapshot, Status, describe_board};
 
@@ -19,7 +21,9 @@ fn quiet(shape: TopologyShape, count: u32) -> Snapshot {
     (topology.title, topology.subtitle) = ("Your nodes".to_owned(), "100 ms per hop".to_owned());
     topology.shape = shape;
     topology.servers = (0..count).collect();
-    topology.clients = (0..count * 2).map(|index| ClientServer { client: count + 1 + index, server: index % count }).collect();
+    topology.clients = (0..count * 2)
+        .map(|index| ClientServer { client: count + 1 + index, server: index % count })
+        .collect();
     topology.legend = vec![Chip::new("Has value 612").hue(5), Chip::new("Lacks it")];
     snapshot.scene.topology = Some(topology);
     snapshot

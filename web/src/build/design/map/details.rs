@@ -1,8 +1,8 @@
 //! The details of a card: a chip for each node, and badges for its faults, its queue or the harm that it did.
 
-use netsplit_lab::present::frame::BadgeFrame;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::text::{translate, translate_count};
+use netsplit_lab::present::frame::BadgeFrame;
 use netsplit_lab::run::design::PartStats;
 use netsplit_lab::scenario::design::Category;
 

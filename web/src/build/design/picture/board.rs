@@ -1,7 +1,7 @@
 //! Draws a design's board: the circuit breakers and the gauges of the parts that a moment is about.
 
 use netsplit_lab::stage::drawing::{Drawing, LABEL_SIZE, Paragraph};
-use netsplit_lab::stage::{point, Color, Rect, bold, rect, regular};
+use netsplit_lab::stage::{Color, Rect, bold, point, rect, regular};
 
 use crate::build::design::map::board::{MAX_GAUGES, cell_count, cell_unit, unit_label};
 use crate::build::design::mechanism::{Gauge, Mechanism};
@@ -57,8 +57,10 @@ fn draw_panel(
 /// Draws a gauge from the top of an area, and returns its bottom.
 fn draw_gauge(drawing: &mut Drawing, area: Rect, gauge: &Gauge, row_length: u64) -> f64 {
     let (font, unit) = (regular(LABEL_SIZE), cell_unit(gauge));
-    let (mut x, mut y) =
-        (area.x + drawing.label(point(area.x, area.y), bold(LABEL_SIZE), Color::INK, &gauge.title) + 8.0, area.y);
+    let (mut x, mut y) = (
+        area.x + drawing.label(point(area.x, area.y), bold(LABEL_SIZE), Color::INK, &gauge.title) + 8.0,
+        area.y,
+    );
     let keys = gauge.shares.iter().map(|share| (share.label.clone(), Some(share.tone)));
     for (label, tone) in keys.chain(unit_label(unit).map(|label| (label, None))) {
         let indent = tone.map_or(0.0, |_| 11.0);

@@ -180,7 +180,9 @@ pub fn legend(status: &Status, focus: Option<&Focus>, has_calls: bool) -> Vec<Le
     add(has_calls, "build-legend-call", &|it| wire::draw_call(it, center, false));
     add(has_calls, "build-legend-failed", &|it| wire::draw_call(it, center, true));
     add(has_optional, "build-legend-optional", &line(wire::PLAIN.dotted()));
-    add(has_steps, "build-legend-step", &|it| _ = it.label(point(8.0, 3.0), bold(LABEL_SIZE), Color::MUTED, "1"));
+    add(has_steps, "build-legend-step", &|it| {
+        _ = it.label(point(8.0, 3.0), bold(LABEL_SIZE), Color::MUTED, "1")
+    });
     add(has_calls || status.bottleneck.is_some(), "build-legend-bottleneck", &|it| {
         it.boxes(&[rect(1.0, 3.0, 16.0, 12.0)], 3.0, None, Some(Color::WARNING.stroke(2.0)))
     });

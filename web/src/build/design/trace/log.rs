@@ -3,9 +3,9 @@
 //! Time is divided into *columns*, each of which keeps a few requests. The columns double in width whenever there
 //! would be too many.
 
-use netsplit_lab::{Nanos, Experiment};
 use netsplit_lab::run::design::{Effect, Ending, LostRequest, Run, Span, SpanKind};
 use netsplit_lab::scenario::Scenario;
+use netsplit_lab::{Experiment, Nanos};
 
 use super::Subject;
 

@@ -18,12 +18,12 @@ pub mod update;
 pub mod view;
 mod waterfall;
 
-use netsplit_lab::{Nanos, Experiment};
 use netsplit_lab::i18n::text::translate_count;
 use netsplit_lab::present::titles::fault_descriptions;
 use netsplit_lab::run::design::{Finding, LostRequest, Trace};
 use netsplit_lab::scenario::design::Design;
 use netsplit_lab::small::sort_by_key;
+use netsplit_lab::{Experiment, Nanos};
 
 use self::explain::Reason;
 use self::log::RequestLog;

@@ -2,11 +2,11 @@
 //!
 //! The *fork* is the second run of a comparison, which has the changed settings.
 
-use netsplit_lab::{Nanos, Experiment};
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::causality::event_at;
 use netsplit_lab::run::design::member_names;
 use netsplit_lab::scenario::Scenario;
+use netsplit_lab::{Experiment, Nanos};
 use netsplit_on_demand::{on_demand, part};
 
 use super::{Subject, TraceSheet};

@@ -6,9 +6,9 @@ mod capacity;
 mod failures;
 mod sizing;
 
-use netsplit_lab::present::export::document::TextSpan;
 use netsplit_lab::batch::review::{Format, Sentence, Tone};
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::present::export::document::TextSpan;
 use yew::Callback;
 
 use super::entry::{ResultId, ReviewMsg};
@@ -153,8 +153,9 @@ fn row_heading() -> El {
 }
 
 fn sentence(sentence: &Sentence) -> El {
-    let span =
-        |span: TextSpan<'_>| if span.is_emphasized { el("b") } else { fragment() }.child(span.text.to_owned());
+    let span = |span: TextSpan<'_>| {
+        if span.is_emphasized { el("b") } else { fragment() }.child(span.text.to_owned())
+    };
     fragment().children(sentence.spans().map(span))
 }
 

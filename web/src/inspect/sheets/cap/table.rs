@@ -3,7 +3,7 @@
 //! Its rows form up to three groups: the selected partition, the period with faults as a whole, and the run
 //! without faults.
 
-use netsplit_lab::batch::cap::{ViolationRate, Impact};
+use netsplit_lab::batch::cap::{Impact, ViolationRate};
 use netsplit_lab::check::client_impact::format_wait;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::{GivenUp, Measurement, PartitionCost};

@@ -2,9 +2,9 @@
 //!
 //! A fold is a narrow column that stands for a period that the time axis skips.
 
-use netsplit_lab::{VisibleSpan, Nanos, FaultBlock};
 use netsplit_lab::i18n::numbers::format_duration;
 use netsplit_lab::i18n::text::{translate, translate_count};
+use netsplit_lab::{FaultBlock, Nanos, VisibleSpan};
 
 use super::folded_axis::Segment;
 use super::layout::{ChartLayout, LANES_TOP};

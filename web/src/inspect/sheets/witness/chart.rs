@@ -7,9 +7,9 @@
 //! The *witness* is the set of operations that proves the violation (`Finding::operations`). Their bars are
 //! numbered. In `lab`'s types, the `odd` flag marks the violating operation.
 
-use netsplit_lab::run::checker::ConflictingOrders;
-use netsplit_lab::{LinearizationPoint, ExplainedCounts, ValueChange, VisibleSpan, Finding};
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::run::checker::ConflictingOrders;
+use netsplit_lab::{ExplainedCounts, Finding, LinearizationPoint, ValueChange, VisibleSpan};
 use yew::prelude::*;
 
 use super::arrows::{self, dependency_arrows};
@@ -144,7 +144,7 @@ fn number_badge(bar: &PlacedBar) -> El {
 fn order_line(layout: &ChartLayout) -> El {
     let position = |point: &LinearizationPoint| {
         let bar = &layout.bars[point.bar];
-(layout.axis.x(point.time).clamp(bar.x, bar.right()), bar.y + bar.height() / 2.0)
+        (layout.axis.x(point.time).clamp(bar.x, bar.right()), bar.y + bar.height() / 2.0)
     };
     let points: Vec<(f64, f64)> = layout.context.order.iter().map(position).collect();
     let mut line = String::new();
@@ -242,8 +242,9 @@ fn value_strip(layout: &ChartLayout) -> El {
     let mut layer = fragment();
     let value_changes = &context.value_changes;
     for (index, ValueChange { time: from, value }) in value_changes.iter().enumerate() {
-        let to =
-            value_changes.get(index + 1).map_or(values_end, |&ValueChange { time: next_change, .. }| next_change.min(values_end));
+        let to = value_changes
+            .get(index + 1)
+            .map_or(values_end, |&ValueChange { time: next_change, .. }| next_change.min(values_end));
         if *from >= to {
             continue;
         }

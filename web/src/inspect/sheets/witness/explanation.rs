@@ -4,8 +4,8 @@
 //! The witness is the set of operations that proves the violation. A [`Finding`] has those operations in
 //! `shown`, and the dependencies between them in `links`.
 
-use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::i18n::text::{has_message, raw_message, translate, translate_count};
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::{CheckResult, Dependency, Finding, Grade, WitnessOperation};
 use yew::prelude::*;
 
@@ -87,10 +87,13 @@ fn model_picker(run: &Run, sheets: &SheetData, dispatch: &Callback<Intent>) -> E
     let details = |verdict: &CheckResult| {
         let definition =
             model_definition_id(verdict).map(|id| el("p").class("muted").child(translate(&id, &[])));
-        let first_violation_link = verdict.first.filter(|_| verdict.number > 0).map(|EventMark { event: _event, time }| {
-            let link = el("button").class("link").emit_on_click(dispatch, PlaybackMsg::PauseAt(time));
-            fragment().child(" ").child(link.child(translate("button-go", &[("time", format::time(time))])))
-        });
+        let first_violation_link =
+            verdict.first.filter(|_| verdict.number > 0).map(|EventMark { event: _event, time }| {
+                let link = el("button").class("link").emit_on_click(dispatch, PlaybackMsg::PauseAt(time));
+                fragment()
+                    .child(" ")
+                    .child(link.child(translate("button-go", &[("time", format::time(time))])))
+            });
         let result = el("p").class("strong").child(&verdict.sentence).child(first_violation_link);
         el("div").class("about").attr("role", "status").child(result).child(definition)
     };

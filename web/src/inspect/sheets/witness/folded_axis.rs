@@ -3,7 +3,7 @@
 //! The axis consists of segments that share one scale. Each gap between two segments is drawn as a *fold* of
 //! fixed width, however long it lasts.
 
-use netsplit_lab::{VisibleSpan, Nanos};
+use netsplit_lab::{Nanos, VisibleSpan};
 
 /// Maps simulated times to x coordinates.
 #[derive(Clone, Debug, PartialEq)]
@@ -86,7 +86,15 @@ mod tests {
 
     #[test]
     fn segments_share_a_scale_and_gaps_become_folds() {
-        let axis = FoldedAxis::new(&[VisibleSpan { from: 100, to: 200, hidden_after: 3 }, VisibleSpan { from: 1000, to: 1300, hidden_after: 0 }], 50.0, 500.0, 50.0);
+        let axis = FoldedAxis::new(
+            &[
+                VisibleSpan { from: 100, to: 200, hidden_after: 3 },
+                VisibleSpan { from: 1000, to: 1300, hidden_after: 0 },
+            ],
+            50.0,
+            500.0,
+            50.0,
+        );
         let x = |time: u64| axis.x(time).round() as i64;
         assert_eq!([100, 200, 1000, 1300].map(x), [50, 150, 200, 500]);
         assert_eq!([0, 500, 9999].map(x), [50, 175, 500]);

@@ -32,7 +32,10 @@ pub(super) fn check(text: &str, system: &System) -> Result<Report, Vec<Note>> {
     let shortages = if is_cluster { manifest.capacity_warnings(&system) } else { Vec::new() };
     let unserved = if is_cluster && is_running { manifest.entry_warning(&system) } else { None };
     Ok(Report {
-        cluster_warnings: unserved.into_iter().chain(shortages.into_iter().map(|CapacityWarning { sentence: text, .. }| text)).collect(),
+        cluster_warnings: unserved
+            .into_iter()
+            .chain(shortages.into_iter().map(|CapacityWarning { sentence: text, .. }| text))
+            .collect(),
         // Without a workload of its own, a manifest refers to those that are running.
         warnings: if is_initial { manifest.warnings() } else { manifest.own_warnings() },
         entry: manifest.entry_explanation().filter(|_| system.service.is_none()),

@@ -2,7 +2,9 @@
 
 use netsplit_lab::Frame;
 use netsplit_lab::scene::Board;
-use netsplit_lab::stage::{Areas, MovedNode, PartitionLine, Options, Picture, Point, Rect, Snapshot, Spotlight};
+use netsplit_lab::stage::{
+    Areas, MovedNode, Options, PartitionLine, Picture, Point, Rect, Snapshot, Spotlight,
+};
 use netsplit_on_demand::{on_demand, part};
 
 use super::legibility::Foreground;
@@ -98,8 +100,9 @@ impl Renderer {
             self.foreground = Foreground::new(self);
             let to_screen = |at: Point| self.camera.to_screen((at.x, at.y));
             let lines = self.picture.partition_lines.iter();
-            self.partition_lines =
-                lines.map(|PartitionLine { fault, ends: [a, b] }| (*fault, (to_screen(*a), to_screen(*b)))).collect();
+            self.partition_lines = lines
+                .map(|PartitionLine { fault, ends: [a, b] }| (*fault, (to_screen(*a), to_screen(*b))))
+                .collect();
             self.cuts = self.picture.cuts.iter().map(|[a, b]| (to_screen(*a), to_screen(*b))).collect();
             self.drawn_links.clone_from(&self.picture.lines);
         }
@@ -120,9 +123,13 @@ impl Renderer {
         options.map_share = framing.map_share;
         options.hides_map = framing.hides_map && self.snapshot.scene.board.is_some();
         options.blank_map = self.draws_crowd(frame) && !options.hides_map;
-        options.moved_nodes = self.moved_nodes.iter().map(|(id, at)| MovedNode { node: *id, center: point(*at) }).collect();
-        options.drawn_partitions =
-            overlay.drawn_lines.iter().map(|(fault, (a, b))| PartitionLine { fault: *fault, ends: [point(*a), point(*b)] }).collect();
+        options.moved_nodes =
+            self.moved_nodes.iter().map(|(id, at)| MovedNode { node: *id, center: point(*at) }).collect();
+        options.drawn_partitions = overlay
+            .drawn_lines
+            .iter()
+            .map(|(fault, (a, b))| PartitionLine { fault: *fault, ends: [point(*a), point(*b)] })
+            .collect();
         options
     }
 

@@ -8,10 +8,10 @@
 //! A [`MessageFrame`] has three times: `sent` is its first transmission, `left` is its latest one, and `due`
 //! is when it arrives or is lost.
 
-use netsplit_lab::stage::DirectedLink;
 use netsplit_lab::catalog::ids::{Role, Shape};
 use netsplit_lab::present::frame::NodeStatus;
 use netsplit_lab::small::Map;
+use netsplit_lab::stage::DirectedLink;
 use netsplit_lab::stage::traffic::Candidate;
 use netsplit_lab::{Frame, LegendEntry, MessageFrame};
 use netsplit_raster::{MovingDot, Scene};

@@ -104,8 +104,10 @@ impl Renderer {
 
     /// Returns the ends of the drawn link at a point.
     pub fn link_at(&self, x: f64, y: f64) -> Option<(u32, u32)> {
-        let lines =
-            self.drawn_links.iter().filter_map(|&DirectedLink { from: a, to: b }| Some(((a, b), self.link_path(a, b)?.points())));
+        let lines = self
+            .drawn_links
+            .iter()
+            .filter_map(|&DirectedLink { from: a, to: b }| Some(((a, b), self.link_path(a, b)?.points())));
         hit::link_at(lines, x, y)
     }
 }

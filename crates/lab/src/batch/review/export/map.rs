@@ -2,7 +2,7 @@
 
 use netsplit_sim::small;
 use netsplit_stage::drawing::Drawing;
-use netsplit_stage::{Size, Align, Color, Font, Point, Rect, bold, point, rect, regular};
+use netsplit_stage::{Align, Color, Font, Point, Rect, Size, bold, point, rect, regular};
 
 use crate::batch::review::subject::Subject;
 use crate::batch::review::text::message;
@@ -70,7 +70,8 @@ impl Map {
         let describe =
             |(from, to): &(usize, usize)| format!("{} → {}", self.cards[*from][0], self.cards[*to][0]);
         let description = self.connections.iter().map(describe).collect::<Vec<_>>().join("; ");
-        poster::document(Size { width, height },
+        poster::document(
+            Size { width, height },
             &message("review-design"),
             &description,
             &[(point(0.0, 0.0), drawing.shapes().to_vec())],

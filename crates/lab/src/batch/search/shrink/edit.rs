@@ -7,7 +7,7 @@
 use std::ops::Range;
 
 use netsplit_scenario::{Duration, Fault, Operation, Scenario, Target};
-use netsplit_sim::time::{Nanos, MILLISECOND};
+use netsplit_sim::time::{MILLISECOND, Nanos};
 
 use crate::batch::search::fairness;
 use crate::run::removed_nodes::narrow_target;

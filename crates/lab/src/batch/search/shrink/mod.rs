@@ -9,19 +9,19 @@ mod edit;
 mod passes;
 mod script;
 
-use netsplit_sim::time::Nanos;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::design::Objective;
+use netsplit_sim::time::Nanos;
 use serde::{Deserialize, Serialize};
 
 use super::goals::check_known;
 use super::{SearchError, fairness, plain_scenario, replay};
-use crate::run::marks::EventMark;
 use crate::catalog::declarations::capabilities_of;
 use crate::check::grade::Grade;
 use crate::check::promises::violations;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET};
 use crate::run::experiment::Experiment;
+use crate::run::marks::EventMark;
 use edit::{Case, Edit};
 use passes::{
     FINAL_PHASE_PASSES, OBJECTIVE_PASSES, Pass, REMOVAL_PASSES, SCRIPTED_SYSTEM_PASSES, SIMPLIFYING_PASSES,

@@ -6,7 +6,7 @@ use netsplit_scenario::catalogue::CLIENT_PREFIX;
 use netsplit_scenario::names::split_node;
 use netsplit_scenario::{Duration, Fault, Operation, Scenario, Target};
 use netsplit_sim::small;
-use netsplit_sim::time::{Nanos, MILLISECOND, SECOND};
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 use super::edit::{Edit, List, TIME_STEP};
 use super::{Task, Witness, script};

@@ -8,7 +8,7 @@ use netsplit_stage::svg::escape;
 use serde::{Deserialize, Serialize};
 
 use crate::i18n::text::language;
-pub use sentence::{TextSpan, Sentence};
+pub use sentence::{Sentence, TextSpan};
 
 /// The width at which plain text wraps.
 const COLUMNS: usize = 120;

@@ -54,7 +54,10 @@ impl Sentence {
 
     /// Iterates over the spans.
     pub fn spans(&self) -> impl Iterator<Item = TextSpan<'_>> {
-        self.0.iter().enumerate().map(|(index, span)| TextSpan { text: span.as_str(), is_emphasized: index % 2 == 1 })
+        self.0
+            .iter()
+            .enumerate()
+            .map(|(index, span)| TextSpan { text: span.as_str(), is_emphasized: index % 2 == 1 })
     }
 }
 

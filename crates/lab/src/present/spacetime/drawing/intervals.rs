@@ -5,8 +5,8 @@ use netsplit_stage::{Align, Color, Point, Rect, point, rect};
 
 use super::{Plot, SMALL_FONT};
 use crate::catalog::ids::IntervalStyle;
-use crate::present::spacetime::interval_layout::{Extent, 
-    BASELINE_OFFSET, IntervalBar, IntervalLayout, UncertaintyBar, Viewport, lay_out,
+use crate::present::spacetime::interval_layout::{
+    BASELINE_OFFSET, Extent, IntervalBar, IntervalLayout, UncertaintyBar, Viewport, lay_out,
 };
 
 const HATCH_SPACING: f64 = 6.0;
@@ -28,8 +28,10 @@ fn layout(plot: &Plot<'_>) -> IntervalLayout {
 pub(super) fn draw_bars(plot: &Plot<'_>, drawing: &mut Drawing, hues_are_shards: bool) {
     let IntervalLayout { bars, uncertainty_bars, .. } = layout(plot);
     for bar in &bars {
-        let (color, area) =
-            (Color::of_hue(bar.hue, hues_are_shards), rect(bar.x.left, bar.top, bar.x.right - bar.x.left, bar.height));
+        let (color, area) = (
+            Color::of_hue(bar.hue, hues_are_shards),
+            rect(bar.x.left, bar.top, bar.x.right - bar.x.left, bar.height),
+        );
         match bar.style() {
             IntervalStyle::Lease => draw_lease(drawing, color, bar, area),
             IntervalStyle::Lock => drawing.rects(vec![area], color.into()),

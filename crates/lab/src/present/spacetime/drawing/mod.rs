@@ -13,9 +13,9 @@ use netsplit_stage::{Align, Color, Font, Point, Rect, point, rect};
 pub use traffic::Emphasis;
 
 use super::{Lane, SpaceTime, lane_index};
-use crate::run::marks::Period;
 use crate::i18n::numbers::format_time;
 use crate::present::causality::CausalStep;
+use crate::run::marks::Period;
 use crate::run::timeline::faults::FaultBlock;
 use crate::run::trace::NO_NODE;
 
@@ -105,7 +105,7 @@ impl<'a> Plot<'a> {
         for (index, lane) in self.diagram.lanes.iter().enumerate() {
             let y = self.y(lane.node);
             let stretch = |&Period { from, to }: &Period| {
-vec![point(self.x(from).max(self.area.x), y), point(self.x(to), y)]
+                vec![point(self.x(from).max(self.area.x), y), point(self.x(to), y)]
             };
             if let Some(joined) = self.join_time(lane).filter(|_| index % lanes_per_line == 0) {
                 lines.push(stretch(&Period { from: joined, to: self.start + self.length }));

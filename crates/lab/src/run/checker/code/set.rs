@@ -7,8 +7,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use netsplit_sim::time::Nanos;
 use netsplit_protocols::systems::maelstrom::workload::{Reply, Request};
+use netsplit_sim::time::Nanos;
 
 use super::Operation;
 use super::violation::{Kind, Violation};

@@ -161,7 +161,9 @@ impl Judge {
         let only_grows = self.harm.promise.is_none() && self.harm.operations != Operations::Work;
         for checkpoint in (1..=CHECKPOINTS).filter(|it| only_grows || *it == CHECKPOINTS) {
             is_within = experience.advance(from + (self.until - from) * checkpoint / CHECKPOINTS).is_some()
-                && limit.filter(|_| only_grows).is_none_or(|limit| self.measure(&experience, &self.standard.account(&experience)).is_at_most(limit));
+                && limit.filter(|_| only_grows).is_none_or(|limit| {
+                    self.measure(&experience, &self.standard.account(&experience)).is_at_most(limit)
+                });
             if !is_within {
                 break;
             }
@@ -226,8 +228,8 @@ impl Judge {
 
     /// The amount of the harm in a reference run, if it is comparable to that in the user's.
     fn typical_amount(&self, reference: &Reference) -> Option<u64> {
- reference.amount.measured().filter(|amount| *amount >= self.amount.div_ceil(4))
-}
+        reference.amount.measured().filter(|amount| *amount >= self.amount.div_ceil(4))
+    }
 
     fn find_references(&self, case: &mut Case) -> Vec<Reference> {
         let scenario = case.assessment.scenario.clone();
@@ -235,11 +237,14 @@ impl Judge {
         let mut others = Vec::new();
         for seed in other_seeds(&scenario).take(MAX_SEEDS) {
             if typical.len() < CONFIRMING_SEEDS
-                && let Some(experience) = self.simulate(case, &Scenario { seed: seed.clone(), ..scenario.clone() }, None) {
-let account = self.standard.account(&experience);
-let amount = self.measure(&experience, &account);
+                && let Some(experience) =
+                    self.simulate(case, &Scenario { seed: seed.clone(), ..scenario.clone() }, None)
+            {
+                let account = self.standard.account(&experience);
+                let amount = self.measure(&experience, &account);
                 let reference = Reference { seed, account, amount };
-                if self.typical_amount(&reference).is_some() { &mut typical } else { &mut others }.push(reference);
+                if self.typical_amount(&reference).is_some() { &mut typical } else { &mut others }
+                    .push(reference);
             }
         }
         typical.into_iter().chain(others).take(CONFIRMING_SEEDS).collect()

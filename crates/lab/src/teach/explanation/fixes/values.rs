@@ -6,7 +6,7 @@ use netsplit_protocols::parts::narration::Variation;
 use netsplit_scenario::catalogue::{ParamDecl, ParamKind};
 use netsplit_scenario::{Duration, ParamValue, Params, to_value};
 use netsplit_sim::small;
-use netsplit_sim::time::{Nanos, MILLISECOND, SECOND};
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use serde_json::Value;
 
 use crate::present::narration::statement::round_to_digits;

@@ -1,6 +1,6 @@
 //! Describes a client's latest outcome, or what it is waiting for, on the stage.
 
-use netsplit_sim::history::{Conditional, Cause, Function, Operation, Outcome};
+use netsplit_sim::history::{Cause, Conditional, Function, Operation, Outcome};
 use netsplit_sim::scene::{Note, Tone};
 use netsplit_sim::text;
 use netsplit_sim::time::{MILLISECOND, Nanos};
@@ -21,7 +21,10 @@ impl Client {
 
     /// Returns the oldest operation in flight.
     pub fn oldest_open(&self) -> Option<OpenOperation> {
-        self.pending.iter().next().map(|(_, pending)| OpenOperation { operation: pending.operation, server: pending.target.0 })
+        self.pending
+            .iter()
+            .next()
+            .map(|(_, pending)| OpenOperation { operation: pending.operation, server: pending.target.0 })
     }
 
     /// Returns the number of operations in flight whose first attempt has failed, or `None` if the client
@@ -34,7 +37,8 @@ impl Client {
     /// Returns how far a paced client is behind its schedule. Other clients have no schedule.
     pub fn schedule_backlog(&self, elapsed: Nanos) -> Option<ScheduleBacklog> {
         let lag = elapsed.min(self.stop_time).saturating_sub(self.next_arrival);
-        (self.config.workload.arrivals == Arrivals::Paced).then(|| ScheduleBacklog { delay: lag, overdue: (lag as f64 / self.mean_gap) as u64 })
+        (self.config.workload.arrivals == Arrivals::Paced)
+            .then(|| ScheduleBacklog { delay: lag, overdue: (lag as f64 / self.mean_gap) as u64 })
     }
 
     /// Describes what the client is doing, given the time since it started.
@@ -69,12 +73,16 @@ impl Client {
                 text!("scene-client-read-key", key = key)
             }
             (Function::Read, None) => text!("scene-client-read-nothing", key = key),
-            (Function::Cas, Conditional::DECLINED) => return Note::new(text!("scene-client-mismatch"), Tone::Warning),
+            (Function::Cas, Conditional::DECLINED) => {
+                return Note::new(text!("scene-client-mismatch"), Tone::Warning);
+            }
             (Function::Write | Function::Cas, _) => text!("scene-client-wrote", key = key, value = value),
             (Function::Delete, _) => text!("scene-client-deleted", key = key),
             (Function::Acquire, _) => text!("scene-client-locked"),
             (Function::Release, _) => text!("scene-client-unlocked"),
-            (Function::Transfer, Conditional::DECLINED) => return Note::new(text!("scene-client-declined"), Tone::Warning),
+            (Function::Transfer, Conditional::DECLINED) => {
+                return Note::new(text!("scene-client-declined"), Tone::Warning);
+            }
             (Function::Transact | Function::Transfer, _) => text!("scene-client-committed"),
             _ => text!("scene-client-answered"),
         };

@@ -122,7 +122,10 @@ impl Client {
             let workload = &self.config.workload;
             let pause = (workload.timeout / PAUSES_PER_TIMEOUT).max(workload.backoff).max(MIN_PAUSE);
             // The timer resends the attempt when the pause ends.
-            ctx.set_timer(pause, ClientTimer::RedirectPause { number, attempt: pending.attempt, redirects: pending.redirects });
+            ctx.set_timer(
+                pause,
+                ClientTimer::RedirectPause { number, attempt: pending.attempt, redirects: pending.redirects },
+            );
         } else {
             self.send(number, ctx);
         }

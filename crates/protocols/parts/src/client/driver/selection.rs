@@ -90,7 +90,10 @@ impl Client {
         // Hints can form a cycle, so every round ends with a pause.
         if next == target || pending.redirects.is_multiple_of(server_count) {
             pending.phase = Phase::Pausing;
-            ctx.set_timer(PAUSE, ClientTimer::RedirectPause { number, attempt: pending.attempt, redirects: pending.redirects });
+            ctx.set_timer(
+                PAUSE,
+                ClientTimer::RedirectPause { number, attempt: pending.attempt, redirects: pending.redirects },
+            );
         } else {
             self.send(number, ctx);
         }

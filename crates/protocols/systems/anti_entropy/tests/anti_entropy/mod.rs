@@ -7,7 +7,7 @@ use netsplit_sim::draw;
 use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::SECOND;
-use netsplit_sim::view::{TableRow, Detail, Item, Localized};
+use netsplit_sim::view::{Detail, Item, Localized, TableRow};
 use netsplit_sim::{NodeId, Simulation};
 use netsplit_system_anti_entropy::ANTI_ENTROPY;
 use netsplit_testkit::schedules::mixed;

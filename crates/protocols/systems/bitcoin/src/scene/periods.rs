@@ -1,6 +1,9 @@
 //! The board for the difficulty: the time per block, above the hash rate and the difficulty periods.
 
-use netsplit_sim::scene::{AxisTick, GraphLevel, CurvePoint, CurveKind, Chip, Curve, Fill, Graph, Header, Marker, Span, Track, Tracks, count, decimal};
+use netsplit_sim::scene::{
+    AxisTick, Chip, Curve, CurveKind, CurvePoint, Fill, Graph, GraphLevel, Header, Marker, Span, Track,
+    Tracks, count, decimal,
+};
 use netsplit_sim::small;
 use netsplit_sim::text;
 use netsplit_sim::time::Nanos;
@@ -56,7 +59,9 @@ fn ticks(from: Nanos, to: Nanos) -> Vec<AxisTick> {
         DAY.. => text!("scene-bitcoin-day", day = time / DAY),
         _ => format!("{}:{:02}", time / MINUTE / 60, time / MINUTE % 60),
     };
-    (from.div_ceil(step)..=to / step).map(|index| AxisTick { position: index * step, label: label(index * step) }).collect()
+    (from.div_ceil(step)..=to / step)
+        .map(|index| AxisTick { position: index * step, label: label(index * step) })
+        .collect()
 }
 
 fn pace(world: &World<'_>, first_height: u64) -> Graph {
@@ -74,9 +79,12 @@ fn pace(world: &World<'_>, first_height: u64) -> Graph {
     let current = minutes_per_block(best);
     points.extend(current.map(|minutes| CurvePoint { position: best.time, value: minutes }));
     let target = world.config.block_interval as f64 / MINUTE as f64;
-    let level =
-        |factor: f64| GraphLevel { value: target * factor, label: format!("{} min", decimal(target * factor, u32::from(target < 2.0))) };
-    let highest = points.iter().map(|CurvePoint { value: minutes, .. }| minutes / target).fold(3.0, f64::max).ceil();
+    let level = |factor: f64| GraphLevel {
+        value: target * factor,
+        label: format!("{} min", decimal(target * factor, u32::from(target < 2.0))),
+    };
+    let highest =
+        points.iter().map(|CurvePoint { value: minutes, .. }| minutes / target).fold(3.0, f64::max).ceil();
     let label = current.map(|minutes| format!("{} min", decimal(minutes, 1))).unwrap_or_default();
     let mut graph = Graph { levels: [0.0, 1.0, 2.0, highest].map(level).into(), ..Graph::default() };
     graph.curves.push(Curve::new("pace", label, vec![points]).kind(CurveKind::Measurement));

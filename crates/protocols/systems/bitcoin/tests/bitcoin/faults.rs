@@ -2,7 +2,7 @@
 
 use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::stage::{Options, Picture};
-use netsplit_lab::teach::story::{StageSize, STAGE_SIZES};
+use netsplit_lab::teach::story::{STAGE_SIZES, StageSize};
 use netsplit_testkit::results::{assert_no_broken_promise, counter};
 use netsplit_testkit::{documents, seeds};
 use serde_json::json;

@@ -45,7 +45,9 @@ impl Burst {
 
     pub(crate) fn first_receipt(&self, lane: usize, id: MessageId) -> Option<Nanos> {
         self.events.iter().find_map(|entry| match *entry {
-            LaneEvent { lane: node, time: at, event: Event::Hold(other, _) | Event::Deliver(other) } if (node, other) == (lane, id) => {
+            LaneEvent { lane: node, time: at, event: Event::Hold(other, _) | Event::Deliver(other) }
+                if (node, other) == (lane, id) =>
+            {
                 Some(at)
             }
             _ => None,
@@ -60,10 +62,9 @@ impl Burst {
     /// Returns a direct cause of `id` that a node had not delivered when it delivered `id`.
     pub(crate) fn skipped_cause(&self, lane: usize, id: MessageId) -> Option<MessageId> {
         let position = self.position(lane, id)?;
-        let at_sender = self
-            .events
-            .iter()
-            .filter(|LaneEvent { lane: node, event, .. }| *node == id.sender.index() && !matches!(event, Event::Hold(..)));
+        let at_sender = self.events.iter().filter(|LaneEvent { lane: node, event, .. }| {
+            *node == id.sender.index() && !matches!(event, Event::Hold(..))
+        });
         let mut causes = at_sender.map(|event| message_of(event.event)).take_while(|cause| *cause != id);
         causes.find(|cause| self.position(lane, *cause).is_none_or(|other| other > position))
     }

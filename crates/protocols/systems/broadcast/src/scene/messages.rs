@@ -1,7 +1,7 @@
 //! The arrows of the network messages, and the metadata that they carry.
 
 use netsplit_sim::scene::SceneContext;
-use netsplit_sim::scene::space_time::{LanePoint, Arrow, Delivery, Event, Line, SpaceTime};
+use netsplit_sim::scene::space_time::{Arrow, Delivery, Event, LanePoint, Line, SpaceTime};
 use netsplit_sim::text;
 
 use super::burst::Burst;

@@ -9,7 +9,7 @@ mod messages;
 
 use netsplit_parts::process::diagram::{LaneEvent, LegendEntry};
 use netsplit_parts::process::{Host, diagram};
-use netsplit_sim::scene::space_time::{LanePoint, self, Delivery, Line, Sample, SpaceTime, Symbol, Wait};
+use netsplit_sim::scene::space_time::{self, Delivery, LanePoint, Line, Sample, SpaceTime, Symbol, Wait};
 use netsplit_sim::scene::{Counter, Scene, SceneContext, Tone};
 use netsplit_sim::text;
 use netsplit_sim::time::Nanos;
@@ -29,7 +29,8 @@ pub(crate) fn build(hosts: &[Host<Member>], context: &SceneContext<'_>) -> Scene
     }
     let arrows = diagram::arrows(hosts, context, |_, message| burst.ids.contains(&message.id()));
     for (lane, host) in hosts.iter().enumerate() {
-        let lost = arrows.iter().filter(|(_, arrow)| arrow.to.lane == lane && arrow.delivery == Delivery::Lost);
+        let lost =
+            arrows.iter().filter(|(_, arrow)| arrow.to.lane == lane && arrow.delivery == Delivery::Lost);
         let lost = lost.map(|(message, _)| message.id()).find(|id| !host.process().received.contains(*id));
         board.lanes.push(lanes::lane(host, &burst, lost, context));
     }
@@ -127,10 +128,30 @@ fn legend(mode: Mode, board: &SpaceTime) -> Vec<(Sample, String)> {
     let dashed =
         if mode.relays() { "scene-broadcast-legend-relay" } else { "scene-broadcast-legend-timestamp" };
     diagram::legend(&[
-        LegendEntry { is_needed: true, sample: Sample::Event(Symbol::Diamond, 0, Tone::Normal), message: "scene-broadcast-legend-broadcast" },
-        LegendEntry { is_needed: true, sample: Sample::Event(Symbol::Dot, 0, Tone::Normal), message: "scene-broadcast-legend-delivery" },
-        LegendEntry { is_needed: !matches!(mode, Mode::BestEffort | Mode::Reliable), sample: Sample::Wait(0, Tone::Normal), message: "scene-broadcast-legend-held" },
-        LegendEntry { is_needed: mode != Mode::BestEffort, sample: Sample::Arrow(Line::Dashed, 0, Tone::Normal), message: dashed },
-        LegendEntry { is_needed: board.arrows.iter().any(|arrow| arrow.delivery == Delivery::Lost), sample: Sample::Lost, message: "scene-broadcast-legend-lost" },
+        LegendEntry {
+            is_needed: true,
+            sample: Sample::Event(Symbol::Diamond, 0, Tone::Normal),
+            message: "scene-broadcast-legend-broadcast",
+        },
+        LegendEntry {
+            is_needed: true,
+            sample: Sample::Event(Symbol::Dot, 0, Tone::Normal),
+            message: "scene-broadcast-legend-delivery",
+        },
+        LegendEntry {
+            is_needed: !matches!(mode, Mode::BestEffort | Mode::Reliable),
+            sample: Sample::Wait(0, Tone::Normal),
+            message: "scene-broadcast-legend-held",
+        },
+        LegendEntry {
+            is_needed: mode != Mode::BestEffort,
+            sample: Sample::Arrow(Line::Dashed, 0, Tone::Normal),
+            message: dashed,
+        },
+        LegendEntry {
+            is_needed: board.arrows.iter().any(|arrow| arrow.delivery == Delivery::Lost),
+            sample: Sample::Lost,
+            message: "scene-broadcast-legend-lost",
+        },
     ])
 }

@@ -63,7 +63,9 @@ fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
     let observations = engine::observations(&mut sim);
     run.jobs = observations
         .iter()
-        .filter(|observation| matches!(observation.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. }))
+        .filter(|observation| {
+            matches!(observation.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. })
+        })
         .count() as u64;
     Ok(run)
 }

@@ -5,8 +5,8 @@
 use netsplit_parts::client::ClientConfig;
 use netsplit_parts::names::format_key;
 use netsplit_parts::placement::{Placement, Strategy};
-use netsplit_sim::scene::{AxisTick, 
-    Board, Chip, Fill, Header, Marker, Scene, SceneContext, Span, Tone, Track, Tracks, count,
+use netsplit_sim::scene::{
+    AxisTick, Board, Chip, Fill, Header, Marker, Scene, SceneContext, Span, Tone, Track, Tracks, count,
 };
 use netsplit_sim::{draw, small, text};
 
@@ -94,7 +94,10 @@ pub(super) fn add_board(
         visible = columns,
         total = count(shared.keys)
     ));
-    tracks.ticks = (0..).zip(&keys).map(|(column, key)| AxisTick { position: middle(column), label: format_key(*key) }).collect();
+    tracks.ticks = (0..)
+        .zip(&keys)
+        .map(|(column, key)| AxisTick { position: middle(column), label: format_key(*key) })
+        .collect();
     let initial: Vec<u32> = shared.initial_caches().collect();
     if lists.iter().all(|(_, library)| library.active_servers() != initial) {
         let header = Header::new(text!("scene-cache-before", count = initial.len()));

@@ -37,7 +37,9 @@ fn a_hit_takes_one_round_trip_a_miss_two_and_a_query_and_a_write_deletes_all_cop
         let (mut open, mut cold, mut messages, mut kinds) = (None, copies > 1, 0, [0u64; 3]);
         for observation in engine::observations(&mut sim) {
             match observation.kind {
-                ObservationKind::Invoke { operation, .. } => open = Some((operation.function, observation.time)),
+                ObservationKind::Invoke { operation, .. } => {
+                    open = Some((operation.function, observation.time))
+                }
                 ObservationKind::Complete { outcome, .. } => {
                     assert!(matches!(outcome, Outcome::Ok(_)));
                     let (function, began) = open.take().expect("begun");

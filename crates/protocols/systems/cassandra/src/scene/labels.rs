@@ -1,14 +1,14 @@
 //! The labels that describe each node's and client's activity.
 
-use netsplit_sim::history::{Conditional, Cause, Function, Outcome};
+use netsplit_sim::history::{Cause, Conditional, Function, Outcome};
 use netsplit_sim::scene::{NodeLabel, Note, Tone};
 use netsplit_sim::{NodeId, text};
 
 use super::cluster::{Cluster, FocusRow};
 use crate::gossip::Status;
 use crate::server::{PendingRequest, Server};
+use netsplit_parts::client::{Client, is_manual};
 use netsplit_parts::followed_key::StoredHints;
-use netsplit_parts::client::{OpenOperation, Client, is_manual};
 use netsplit_parts::names::{format_key, format_value};
 
 pub(super) fn node_labels(
@@ -42,7 +42,12 @@ fn membership(server: &Server) -> Option<Note> {
 
 /// Describes a node's repair, its part in the followed row, or the hints that it stores.
 fn activity(cluster: &Cluster<'_>, node: u32, server: &Server, row: &FocusRow<'_>) -> Note {
-    let most_hints = server.store.hints.iter().map(|(target, hints)| StoredHints { count: hints.len(), recipient: *target }).max_by_key(|hints| hints.count);
+    let most_hints = server
+        .store
+        .hints
+        .iter()
+        .map(|(target, hints)| StoredHints { count: hints.len(), recipient: *target })
+        .max_by_key(|hints| hints.count);
     let hints = most_hints.filter(|hints| hints.count > 0);
     if server.job.is_running() {
         Note::new(text!("scene-cassandra-repairing"), Tone::Waiting)
@@ -108,7 +113,9 @@ fn bad_outcome(cluster: &Cluster<'_>, row: &FocusRow<'_>, index: usize, client: 
     let value = format_value(newest.live_value()?);
     let has_discarded = || cluster.members().any(|(_, server)| row.discarded_by(server).is_some());
     let text = match operation.function {
-        Function::Cas if Some(result) == Conditional::DECLINED => text!("scene-cassandra-not-applied", key = key, value = value),
+        Function::Cas if Some(result) == Conditional::DECLINED => {
+            text!("scene-cassandra-not-applied", key = key, value = value)
+        }
         Function::Read if result != newest.value => return None,
         Function::Read if row.is_resurrected(&newest) => {
             text!("scene-cassandra-read-deleted", key = key, value = value)

@@ -15,7 +15,7 @@ mod recent;
 mod token_ring;
 mod versions;
 
-use netsplit_sim::scene::{ReplicaState, BoardKind, Counter, Scene, SceneContext, Tone, decimal};
+use netsplit_sim::scene::{BoardKind, Counter, ReplicaState, Scene, SceneContext, Tone, decimal};
 use netsplit_sim::text;
 use netsplit_sim::time::SECOND;
 
@@ -91,8 +91,10 @@ fn row_counters(cluster: &Cluster<'_>, row: &FocusRow<'_>) -> Vec<Counter> {
             Counter::problem(text!("scene-cassandra-resurrected-copies"), resurrected, Tone::Bad),
         ];
     }
-    let replicas =
-        row.followed.holders.iter().map(|node| ReplicaState { node: *node, is_current: cluster.cell(*node, row.followed.key) == row.newest });
+    let replicas = row.followed.holders.iter().map(|node| ReplicaState {
+        node: *node,
+        is_current: cluster.cell(*node, row.followed.key) == row.newest,
+    });
     let hints = cluster.members().map(|(_, server)| server.store.hint_count() as u64).sum();
     let discarded = cluster.context.total(DISCARDED_WRITES);
     vec![

@@ -84,7 +84,13 @@ impl Server {
         let operation = request.operation;
         let is_tracked = RequestLog::covers(operation.key) || is_manual(operation.number);
         if is_tracked {
-            self.requests.begin(RequestId { key: operation.key, id }, request.client, self.me, kind, ctx.time_for_scene());
+            self.requests.begin(
+                RequestId { key: operation.key, id },
+                request.client,
+                self.me,
+                kind,
+                ctx.time_for_scene(),
+            );
         }
         is_tracked
     }

@@ -13,8 +13,8 @@ use crate::cells::Cell;
 use crate::params::Level;
 use crate::ring::ring_position;
 use crate::server::Server;
-use netsplit_parts::merkle::RingRange;
 use netsplit_parts::followed_key::{RequestKind, TrackedRequest};
+use netsplit_parts::merkle::RingRange;
 use netsplit_parts::names::{format_key, format_value};
 
 const VALUE_HUE: u32 = 1;

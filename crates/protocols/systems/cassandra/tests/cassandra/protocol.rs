@@ -1,9 +1,9 @@
 //! Costs of reads and writes, replica placement, each repair mechanism, membership changes, and random schedules.
 
-use netsplit_parts::merkle::RingRange;
-use netsplit_parts::record::NodeZone;
 use netsplit_parts::client::REQUESTS;
 use netsplit_parts::host::Hosted;
+use netsplit_parts::merkle::RingRange;
+use netsplit_parts::record::NodeZone;
 use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
@@ -83,7 +83,10 @@ fn latency_follows_the_responses_that_the_consistency_level_needs() {
                     for to in 0..=client {
                         let latency = Distribution::Constant(link_delay(from, to));
                         setup.network.profiles.push(Profile::new(latency, Transport::Stream));
-                        setup.network.by_link.insert(DirectedLink { from, to }, setup.network.profiles.len() as u16 - 1);
+                        setup
+                            .network
+                            .by_link
+                            .insert(DirectedLink { from, to }, setup.network.profiles.len() as u16 - 1);
                     }
                 }
                 let mut sim = engine::monitored(cluster(&setup));
@@ -142,7 +145,8 @@ fn replicas_are_in_different_racks_and_ownership_is_balanced() {
     for strategy in ["network_topology", "simple"] {
         let params = [("strategy", Value::Choice(strategy))];
         let mut setup = baseline().nodes(9).params(&params).workload(scripted_only()).build();
-        setup.zones = (0..9).map(|at| NodeZone { node: format!("n{}", at + 1), zone: 1 + (at / 3) as u16 }).collect();
+        setup.zones =
+            (0..9).map(|at| NodeZone { node: format!("n{}", at + 1), zone: 1 + (at / 3) as u16 }).collect();
         let sim = engine::monitored(cluster(&setup));
         let ring = &server(&sim, 0).ring.current;
         let mut racks = 0;
@@ -167,7 +171,8 @@ fn local_quorum_works_while_datacenters_are_partitioned() {
     let mut params = levels("local_quorum", "local_quorum");
     params.push(("zones", Value::Choice("datacenters")));
     let mut setup = baseline().nodes(6).params(&params).workload(scripted_only()).build();
-    setup.zones = (0..6).map(|at| NodeZone { node: format!("n{}", at + 1), zone: 1 + (at % 2) as u16 }).collect();
+    setup.zones =
+        (0..6).map(|at| NodeZone { node: format!("n{}", at + 1), zone: 1 + (at % 2) as u16 }).collect();
     let mut sim = engine::monitored(cluster(&setup));
     let groups =
         [[0, 2, 4, 8], [1, 3, 5, 9]].map(|group| group.map(|node| Selector::Node(NodeId(node))).to_vec());

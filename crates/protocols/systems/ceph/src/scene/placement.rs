@@ -1,8 +1,9 @@
 //! The board that shows the replicas of some placement groups.
 
 use netsplit_parts::names::format_key;
-use netsplit_sim::scene::{ReplicaCount, CellIndex, 
-    Arrow, Board, Chip, Column, Counter, Fill, Header, Note, Row, Scene, Table, Tone, count,
+use netsplit_sim::scene::{
+    Arrow, Board, CellIndex, Chip, Column, Counter, Fill, Header, Note, ReplicaCount, Row, Scene, Table,
+    Tone, count,
 };
 use netsplit_sim::{small, text};
 
@@ -79,7 +80,10 @@ fn table(cluster: &Cluster<'_>, groups: &[GroupStatus]) -> Table {
             .iter()
             .position(|chip| chip.as_ref().is_some_and(|chip| matches!(chip.fill, Fill::Partial(_))));
         if let Some((from, to)) = primary.zip(target).filter(|(from, to)| from != to) {
-            table.arrows.push(Arrow::new(CellIndex { row: index, column: from }, CellIndex { row: index, column: to }).hue(DATA_HUE));
+            table.arrows.push(
+                Arrow::new(CellIndex { row: index, column: from }, CellIndex { row: index, column: to })
+                    .hue(DATA_HUE),
+            );
         }
         let row = Row::new(row_header(group), chips.into_iter().map(Vec::from_iter).collect());
         table.rows.push(if group.is_blocked {

@@ -111,8 +111,12 @@ fn run_with_faults(seed: u64) -> Result<(usize, usize), String> {
             ObservationKind::Violation(violation) => {
                 return Err(format!("seed {seed}: {notes:#?}, at {time} ns {violation:?}"));
             }
-            ObservationKind::Complete { outcome: Outcome::Ok(_), .. } => answered += usize::from(time > 15 * SECOND),
-            ObservationKind::Note { text, is_notable: true } => notes.push((time / MILLISECOND, node.0, text.id)),
+            ObservationKind::Complete { outcome: Outcome::Ok(_), .. } => {
+                answered += usize::from(time > 15 * SECOND)
+            }
+            ObservationKind::Note { text, is_notable: true } => {
+                notes.push((time / MILLISECOND, node.0, text.id))
+            }
             _ => {}
         }
     }

@@ -12,9 +12,9 @@
 
 mod ring;
 
-use netsplit_parts::hashing::RingPoint;
 use netsplit_parts::client::Client;
 use netsplit_parts::followed_key::{FollowedKey, RequestLog};
+use netsplit_parts::hashing::RingPoint;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::names::format_key;
 use netsplit_sim::scene::{

@@ -1,6 +1,6 @@
 //! The board that shows the hash ring, and below it each node's ranges.
 
-use netsplit_parts::client::{OpenOperation, Client};
+use netsplit_parts::client::{Client, OpenOperation};
 use netsplit_parts::followed_key::FollowedKey;
 use netsplit_parts::names::format_key;
 use netsplit_sim::scene::{

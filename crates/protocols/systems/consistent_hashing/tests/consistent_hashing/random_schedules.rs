@@ -11,7 +11,7 @@ use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::view::{TableRow, Detail, Item};
+use netsplit_sim::view::{Detail, Item, TableRow};
 use netsplit_sim::{Cluster, Node, NodeId, Simulation};
 use netsplit_system_consistent_hashing::{self as consistent_hashing, Shard};
 use netsplit_testkit::schedules::mixed::{self, Observer, Schedule};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_parts::hashing::{RingPoint, Ring, cassandra_murmur3_token};
+use netsplit_parts::hashing::{Ring, RingPoint, cassandra_murmur3_token};
 use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::Value;
@@ -10,7 +10,7 @@ use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::ObservationKind;
 use netsplit_sim::node::Action;
 use netsplit_sim::time::SECOND;
-use netsplit_sim::view::{TableRow, Detail, Item};
+use netsplit_sim::view::{Detail, Item, TableRow};
 use netsplit_system_consistent_hashing::CONSISTENT_HASHING;
 use netsplit_testkit::schedules::mixed;
 use netsplit_testkit::{engine, faults, seeds, with_param};
@@ -122,7 +122,9 @@ fn a_join_moves_its_share_and_loses_no_acknowledged_write() {
                 // Count only the keys that the node serves. A row's hue identifies its owner.
                 let view = sim.observe(NodeId(node), Detail::Full);
                 view.items.into_iter().flat_map(move |item| match item {
-                    Item::Table { label: "values", rows } => rows.into_iter().filter(|row| row.hue == node + 1).collect(),
+                    Item::Table { label: "values", rows } => {
+                        rows.into_iter().filter(|row| row.hue == node + 1).collect()
+                    }
                     _ => Vec::new(),
                 })
             })

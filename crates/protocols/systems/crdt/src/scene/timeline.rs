@@ -1,6 +1,6 @@
 //! The board for a single key: each replica's value after the latest rounds of edits and merges.
 
-use netsplit_sim::scene::{CellIndex, Arrow, Chip, Column, Fill, Header, Note, Row, Table, Tone, duration};
+use netsplit_sim::scene::{Arrow, CellIndex, Chip, Column, Fill, Header, Note, Row, Table, Tone, duration};
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{small, text};
 
@@ -58,7 +58,10 @@ pub(super) fn table(sites: &Sites<'_>) -> Table {
         for &(site, revision) in &pair[1].revisions {
             if let Source::Merge(peer) | Source::Remerge(peer) = revision.source {
                 let label = describe_merge(pair[0].objects[site], &revision.object, sites.replicas[site]);
-                let arrow = Arrow::new(CellIndex { row: peer as usize, column: index }, CellIndex { row: site, column: index + 1 });
+                let arrow = Arrow::new(
+                    CellIndex { row: peer as usize, column: index },
+                    CellIndex { row: site, column: index + 1 },
+                );
                 table.arrows.push(arrow.hue(peer + 1).label(label));
             }
         }

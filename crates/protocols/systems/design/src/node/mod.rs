@@ -36,7 +36,7 @@ use netsplit_sim::history::{Cause, Outcome};
 use netsplit_sim::node::{Action, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{WorkQueue, Body, ClusterView, Detail, Item, NodeView};
+use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, WorkQueue};
 use netsplit_sim::watch::Violation;
 use netsplit_sim::{Ctx, Node, NodeId, digest};
 
@@ -405,7 +405,11 @@ impl Node for Process {
             }
         };
         if let Some(pool) = self.role.pool().filter(|_| detail >= Detail::Card) {
-            view.items.push(Item::Queue(WorkQueue { in_service: pool.busy(), waiting: pool.queued(), limit: NonZeroU32::new(pool.queue_limit()) }));
+            view.items.push(Item::Queue(WorkQueue {
+                in_service: pool.busy(),
+                waiting: pool.queued(),
+                limit: NonZeroU32::new(pool.queue_limit()),
+            }));
         }
         view
     }

@@ -77,8 +77,8 @@ impl Run<'_> {
             let member =
                 self.member(usize::from(attempt.target)).filter(|_| self.is_storage_attempt(attempt))?;
             let wait = member.queue_waits(attempt.start).find(|wait| wait.ticket == attempt.id)?;
-let unfinished = Span::new(SpanKind::Serve, attempt.action, attempt.order, attempt.id);
-let span = Span {
+            let unfinished = Span::new(SpanKind::Serve, attempt.action, attempt.order, attempt.id);
+            let span = Span {
                 id: !attempt.id,
                 ending: if wait.service.is_some() { Ending::Ok } else { Ending::Open },
                 node: member.wiring().hosts[wait.server.index()].0,
@@ -86,9 +86,9 @@ let span = Span {
                 target: attempt.target,
                 start: wait.arrived,
                 dequeued: wait.service.map_or(unfinished.dequeued, |service| service.start),
-worked: wait.service.map_or(unfinished.worked, |service| service.end),
-end: wait.service.map_or(unfinished.end, |service| service.end),
-..unfinished
+                worked: wait.service.map_or(unfinished.worked, |service| service.end),
+                end: wait.service.map_or(unfinished.end, |service| service.end),
+                ..unfinished
             };
             Some(span.until(self.now()))
         };

@@ -11,7 +11,7 @@ use crate::ring::{Ring, ring_position};
 use crate::server::Server;
 use crate::version::{Versions, digest_of, merged, tombstones, union, visible_items};
 use crate::view;
-use netsplit_parts::client::{OpenOperation, Client};
+use netsplit_parts::client::Client;
 use netsplit_parts::followed_key::{FollowedKey, RequestLog, TrackedRequest};
 use netsplit_parts::names::format_value;
 
@@ -83,8 +83,9 @@ impl<'a> Cart<'a> {
             self.latest.len() == 1 && self.homes.iter().all(|node| self.stored_on(*node) == self.latest);
         let open_operations = || clients.iter().filter_map(|(_, client)| client.oldest_open());
         for edit in self.edits.values().filter(|edit| edit.is_acknowledged) {
-            let is_being_edited =
-                open_operations().any(|operation| operation.operation.function != Function::Poll && operation.operation.value == edit.item);
+            let is_being_edited = open_operations().any(|operation| {
+                operation.operation.function != Function::Poll && operation.operation.value == edit.item
+            });
             if is_being_edited {
                 continue;
             }

@@ -6,8 +6,8 @@ use netsplit_sim::text;
 
 use super::cart::{Cart, describe, list};
 use crate::server::Server;
+use netsplit_parts::client::{Client, OpenOperation, is_manual};
 use netsplit_parts::followed_key::StoredHints;
-use netsplit_parts::client::{OpenOperation, Client, is_manual};
 use netsplit_parts::names::{format_value, is_readable};
 
 pub(super) fn node_labels(cart: &Cart<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabel> {
@@ -28,7 +28,11 @@ fn node_state(cart: &Cart<'_>, node: u32, server: &Server) -> Note {
     if !cart.context.is_story {
         let home = server.store.hints.keys().next().map(|(home, _)| *home);
         let count = server.store.hints.keys().filter(|(other, _)| Some(*other) == home).count();
-        return cart.followed.role(node, cart.request.as_ref(), home.map(|home| StoredHints { count, recipient: home }));
+        return cart.followed.role(
+            node,
+            cart.request.as_ref(),
+            home.map(|home| StoredHints { count, recipient: home }),
+        );
     }
     if let Some((home, _)) = server.store.hints.keys().next() {
         return Note::new(text!("scene-dynamo-hint-for", node = cart.context.name(*home)), Tone::Waiting);
@@ -47,7 +51,9 @@ fn node_state(cart: &Cart<'_>, node: u32, server: &Server) -> Note {
 
 /// Describes a cart operation whose items have readable names. Other operations and failures keep the generic label.
 fn client_state(cart: &Cart<'_>, node: u32, client: &Client) -> Option<Note> {
-    if let Some(OpenOperation { operation, .. }) = client.oldest_open().filter(|operation| is_manual(operation.operation.number)) {
+    if let Some(OpenOperation { operation, .. }) =
+        client.oldest_open().filter(|operation| is_manual(operation.operation.number))
+    {
         return Some(Note::new(describe_open(operation), Tone::Waiting));
     }
     let (operation, Outcome::Ok(result)) = client.latest_result()? else { return None };

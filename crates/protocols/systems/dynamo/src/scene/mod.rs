@@ -15,7 +15,9 @@ mod partitions;
 mod recent;
 mod versions;
 
-use netsplit_sim::scene::{ReplicaState, BoardKind, Counter, Flow, Group, Outline, Scene, SceneContext, Tone};
+use netsplit_sim::scene::{
+    BoardKind, Counter, Flow, Group, Outline, ReplicaState, Scene, SceneContext, Tone,
+};
 use netsplit_sim::text;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
@@ -79,7 +81,10 @@ fn repair_flows(cart: &Cart<'_>) -> Vec<Flow> {
 }
 
 fn counters(cart: &Cart<'_>) -> Vec<Counter> {
-    let replicas = cart.homes.iter().map(|node| ReplicaState { node: *node, is_current: cart.stored_on(*node) == cart.latest });
+    let replicas = cart
+        .homes
+        .iter()
+        .map(|node| ReplicaState { node: *node, is_current: cart.stored_on(*node) == cart.latest });
     let outcome = if cart.has_removals() {
         Counter::problem(text!("scene-dynamo-items-back"), cart.returned_items.len() as u64, Tone::Bad)
     } else if is_name(cart.key) {

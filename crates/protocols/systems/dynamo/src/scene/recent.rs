@@ -162,7 +162,13 @@ impl Server {
         ctx: &Ctx<'_, Self>,
     ) {
         if RequestLog::covers(key) {
-            self.requests.begin(RequestId { key, id: REJECTED_ID }, sender, self.me, kind, ctx.time_for_scene());
+            self.requests.begin(
+                RequestId { key, id: REJECTED_ID },
+                sender,
+                self.me,
+                kind,
+                ctx.time_for_scene(),
+            );
             self.requests.finish(RequestId { key, id: REJECTED_ID }, RequestStatus::Rejected);
         }
     }
@@ -178,8 +184,7 @@ impl Server {
         let has_changed = self.store_versions(None, key, versions, ctx);
         if has_changed && is_name(key) {
             let digest = digest_of(&self.store.versions(key));
-            self.recent.repair =
-                Some(Repair { key, kind, source: source.0, digest, elapsed: ctx.elapsed() });
+            self.recent.repair = Some(Repair { key, kind, source: source.0, digest, elapsed: ctx.elapsed() });
         }
         has_changed
     }

@@ -109,9 +109,7 @@ pub(super) fn role(cluster: &Cluster<'_>, replica: &Replica, is_voter: bool) -> 
     let (reachable, voters) = cluster.reachable_voters(replica);
     let (text, tone) = match replica.leader_state {
         Some(_) if reachable * 2 <= voters => (text!("scene-dynamodb-no-quorum"), Tone::Bad),
-        Some(_) if replica.recent.throttled.last(now) > 0 => {
-            (text!("scene-dynamodb-throttling"), Tone::Bad)
-        }
+        Some(_) if replica.recent.throttled.last(now) > 0 => (text!("scene-dynamodb-throttling"), Tone::Bad),
         Some(_) if replica.leads(cluster.layout, now) => (text!("scene-dynamodb-leader"), Tone::Normal),
         Some(_) if now < replica.old_lease_end => (text!("scene-dynamodb-elected"), Tone::Waiting),
         Some(_) => (text!("scene-dynamodb-no-lease"), Tone::Bad),

@@ -20,7 +20,7 @@ use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::raft::Members;
-use netsplit_parts::record::{ServerCount, Algorithm, LEADER_ELECTION, Leader, Setup, Uses};
+use netsplit_parts::record::{Algorithm, LEADER_ELECTION, Leader, ServerCount, Setup, Uses};
 use netsplit_parts::{build_on_demand, parameters};
 use netsplit_sim::declare::{Aspect, NodeRole, Promise, Settings};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};

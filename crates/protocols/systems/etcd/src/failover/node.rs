@@ -8,7 +8,7 @@ use netsplit_parts::raft::{Disk, views};
 use netsplit_parts::{measures, roles};
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{LaneBand, ClusterView, Detail, NodeView};
+use netsplit_sim::view::{ClusterView, Detail, LaneBand, NodeView};
 
 use super::database::Database;
 
@@ -70,7 +70,11 @@ impl Overview for Node {
         let (mut view, log) = views::cluster_view(&replicas, up);
         let databases = || nodes.iter().filter(|(node, _)| up[*node]).filter_map(|(_, it)| it.database());
         let primaries = databases().filter(|it| it.is_primary());
-        view.bands.extend(primaries.map(|it| LaneBand { lane: "primaries", label: format!("d{}", it.index + 1), hue: 0 }));
+        view.bands.extend(primaries.map(|it| LaneBand {
+            lane: "primaries",
+            label: format!("d{}", it.index + 1),
+            hue: 0,
+        }));
         let failovers = databases().map(Database::failovers).max().unwrap_or(0) as f64;
         let rebuilding = databases().filter(|it| it.is_rebuilding).count() as f64;
         view.values = Metrics { term: log.term, failovers, rebuilding }.values();

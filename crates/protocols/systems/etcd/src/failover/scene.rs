@@ -3,9 +3,9 @@
 //! Stories can spotlight nodes, the boxes `database` and `cluster`, and on the board `primary`, `rebuild` and `timer`.
 
 use netsplit_parts::raft::scene::RaftScene;
-use netsplit_sim::scene::{ReplicaState, 
-    Board, Chip, Counter, Fill, Group, Header, Marker, NodeLabel, Note, Scene, SceneContext, Span, Tone,
-    Track, Tracks,
+use netsplit_sim::scene::{
+    Board, Chip, Counter, Fill, Group, Header, Marker, NodeLabel, Note, ReplicaState, Scene, SceneContext,
+    Span, Tone, Track, Tracks,
 };
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
@@ -45,7 +45,10 @@ pub(super) fn build(nodes: &[(usize, &Node)], context: &SceneContext<'_>) -> Sce
         Chip::new(text!("role-replica")).hue(HUE).fill(Fill::Tinted),
         Chip::new(text!("scene-etcd-failover-legend-rebuild")).fill(Fill::Hatched).tone(Tone::Warning),
     ];
-    let serving = databases.iter().map(|(node, it)| ReplicaState { node: *node, is_current: !it.is_rebuilding && context.is_running(*node) });
+    let serving = databases.iter().map(|(node, it)| ReplicaState {
+        node: *node,
+        is_current: !it.is_rebuilding && context.is_running(*node),
+    });
     scene.counters = vec![
         context.replica_counter(text!("scene-etcd-failover-serving"), serving),
         Counter::problem(text!("scene-etcd-failover-rejected"), context.total(REJECTED_QUERIES), Tone::Bad),

@@ -114,7 +114,8 @@ impl Recorder {
         for observation in observations {
             match observation.kind {
                 // Lock operations are checked by the lab.
-                ObservationKind::Invoke { operation: op, .. } if op.number >= Operation::FIRST_BACKGROUND => {}
+                ObservationKind::Invoke { operation: op, .. } if op.number >= Operation::FIRST_BACKGROUND => {
+                }
                 ObservationKind::Invoke { operation: op, .. } => {
                     let call = match op.function {
                         Function::Write => Call::Write { key: op.key, value: op.value },

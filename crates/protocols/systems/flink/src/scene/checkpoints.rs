@@ -1,7 +1,7 @@
 //! The panel that shows each task's progress in the latest checkpoint.
 
-use netsplit_sim::scene::{BarSegment, 
-    Bar, BoardKind, Chip, Counter, Fill, Header, Note, Panel, SceneContext, Tone, count, duration,
+use netsplit_sim::scene::{
+    Bar, BarSegment, BoardKind, Chip, Counter, Fill, Header, Note, Panel, SceneContext, Tone, count, duration,
 };
 use netsplit_sim::text;
 use netsplit_sim::time::Nanos;
@@ -92,7 +92,10 @@ fn progress(
     let (config, age) = (&job.manager.config, age(job, checkpoint, context));
     let node = config.node_of(id);
     if let Some((took, _)) = checkpoint.acks[slot_of(node)] {
-        return (vec![BarSegment { length: took, chip: Chip::default().fill(Fill::Faded) }], Note::new(duration(took), Tone::Good));
+        return (
+            vec![BarSegment { length: took, chip: Chip::default().fill(Fill::Faded) }],
+            Note::new(duration(took), Tone::Good),
+        );
     }
     let waited = |time: Nanos| BarSegment { length: time, chip: Chip::default().fill(Fill::Missing) };
     match job.task(id).filter(|task| task.barriers.checkpoint == checkpoint.id) {
@@ -104,8 +107,14 @@ fn progress(
             let time = context.status(node.0).elapsed.saturating_sub(*task.barriers.first_arrival);
             let aligning =
                 Chip::new(text!("scene-flink-aligning-for", time = duration(time))).hue(BARRIER_HUE);
-            (vec![waited(age.saturating_sub(time)), BarSegment { length: time, chip: aligning }], Note::default())
+            (
+                vec![waited(age.saturating_sub(time)), BarSegment { length: time, chip: aligning }],
+                Note::default(),
+            )
         }
-        Some(_) => (vec![BarSegment { length: age, chip: Chip::default().fill(Fill::Pending) }], text!("scene-flink-uploading").into()),
+        Some(_) => (
+            vec![BarSegment { length: age, chip: Chip::default().fill(Fill::Pending) }],
+            text!("scene-flink-uploading").into(),
+        ),
     }
 }

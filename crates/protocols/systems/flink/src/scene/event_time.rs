@@ -1,8 +1,8 @@
 //! The panel that shows one counter's watermarks and windows.
 
-use netsplit_sim::scene::{BarSegment, 
-    Bar, BoardKind, Chip, EventTime, Fill, Header, Note, Panel, SceneContext, TimeWindow, Tone, count,
-    duration,
+use netsplit_sim::scene::{
+    Bar, BarSegment, BoardKind, Chip, EventTime, Fill, Header, Note, Panel, SceneContext, TimeWindow, Tone,
+    count, duration,
 };
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
@@ -72,7 +72,8 @@ fn watermark(header: Header, counter: Option<&Counter>, index: usize) -> Bar {
             text!("scene-flink-watermark-at", time = time),
         ),
     };
-    Bar::new(header, vec![BarSegment { length: input.watermark, chip: Chip::default().fill(fill) }]).note(text)
+    Bar::new(header, vec![BarSegment { length: input.watermark, chip: Chip::default().fill(fill) }])
+        .note(text)
 }
 
 fn windows(config: &Config, state: &CounterState, watermark: Nanos) -> EventTime {

@@ -1,6 +1,6 @@
 //! The panel that shows what each sink has written to the store, and what has become of it.
 
-use netsplit_sim::scene::{BarSegment, Bar, BoardKind, Chip, Fill, Header, Panel, Tone, count};
+use netsplit_sim::scene::{Bar, BarSegment, BoardKind, Chip, Fill, Header, Panel, Tone, count};
 use netsplit_sim::text;
 
 use super::{RECORD_HUE, title};
@@ -53,8 +53,14 @@ pub(super) fn panel(job: Job<'_>, ledger: &Ledger) -> Panel {
             .id(format!("output-sink{}", task.index + 1))
             .label(title(task));
         let note = if segments.is_empty() { text!("scene-flink-no-results") } else { String::new() };
-        Bar::new(header, segments.into_iter().map(|(size, chip)| BarSegment { length: size, chip: chip.detail(count(size)) }).collect())
-            .note(note)
+        Bar::new(
+            header,
+            segments
+                .into_iter()
+                .map(|(size, chip)| BarSegment { length: size, chip: chip.detail(count(size)) })
+                .collect(),
+        )
+        .note(note)
     };
     let subtitle =
         if config.is_transactional() { "scene-flink-commit-rule" } else { "scene-flink-plain-rule" };

@@ -172,7 +172,7 @@ impl Outputs {
             // A buffer whose credit has come back has certainly arrived.
             let unconfirmed = (channel.sent + u64::from(self.config.buffers)).saturating_sub(channel.limit);
             let confirmed = channel.recent.len().saturating_sub(unconfirmed as usize);
-channel.recent.drain(..confirmed);
+            channel.recent.drain(..confirmed);
         }
         let needs_flush = |channel: &OutputChannel| !channel.is_flushed && !channel.open.elements.is_empty();
         if self.config.flush_on_timeout && !self.is_flush_scheduled && self.channels.iter().any(needs_flush) {

@@ -5,10 +5,10 @@ mod narration;
 mod settings;
 
 use netsplit_lab::Experiment;
-use netsplit_lab::present::frame::{TableRowFrame, FactFrame, inspect_node};
+use netsplit_lab::present::frame::{FactFrame, TableRowFrame, inspect_node};
 use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::stage::{Options, Picture, describe_board};
-use netsplit_lab::teach::story::{StageSize, STAGE_SIZES};
+use netsplit_lab::teach::story::{STAGE_SIZES, StageSize};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_testkit::results::counter;
 use netsplit_testkit::{documents, results, seeds, stories};
@@ -344,7 +344,9 @@ fn the_picture_fits_any_parallelism_and_screen() {
             for board in ["clocks", "logs", "dataflow"] {
                 let snapshot = stage_snapshot(&experiment, &experiment.frame(), Some(board), &[]);
                 // The last size is the workbench on a phone.
-                for StageSize { name: size, width, height } in STAGE_SIZES.into_iter().chain([StageSize { name: "small", width: 390.0, height: 240.0 }]) {
+                for StageSize { name: size, width, height } in
+                    STAGE_SIZES.into_iter().chain([StageSize { name: "small", width: 390.0, height: 240.0 }])
+                {
                     let picture = Picture::new(&snapshot, &Options::new(width, height));
                     assert_eq!(
                         picture.problems(),

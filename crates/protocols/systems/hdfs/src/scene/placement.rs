@@ -1,8 +1,9 @@
 //! The board that shows where each block is stored.
 
 use netsplit_parts::names::format_key;
-use netsplit_sim::scene::{ReplicaCount, CellIndex, 
-    Arrow, Board, Chip, Column, Counter, Fill, Header, Note, Row, Scene, Table, Tone, count,
+use netsplit_sim::scene::{
+    Arrow, Board, CellIndex, Chip, Column, Counter, Fill, Header, Note, ReplicaCount, Row, Scene, Table,
+    Tone, count,
 };
 use netsplit_sim::small::Set;
 use netsplit_sim::{NodeId, text};
@@ -103,7 +104,13 @@ fn table(cluster: &Cluster<'_>, blocks: &[StoredBlock]) -> Table {
         let replicas = ReplicaCount { live: stored.live_replicas, wanted: cluster.plan.config.replication };
         table.rows.push(Row::new(row_header(stored), cells).replicas(replicas));
         let hop = cluster.namenode.reconstructions.get(&stored.block.id).and_then(|copy| copy.current_hop());
-        let arrow = |(from, to)| Arrow::new(CellIndex { row: index, column: column_of(from) }, CellIndex { row: index, column: column_of(to) }).hue(DATA_HUE);
+        let arrow = |(from, to)| {
+            Arrow::new(
+                CellIndex { row: index, column: column_of(from) },
+                CellIndex { row: index, column: column_of(to) },
+            )
+            .hue(DATA_HUE)
+        };
         table.arrows.extend(hop.map(arrow));
     }
     // Reserve rows in a large cluster, so that the layout stays the same while the first files are written.

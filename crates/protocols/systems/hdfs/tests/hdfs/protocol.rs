@@ -1,8 +1,8 @@
 //! The cost of a write, pipeline recovery, power failures, NameNode fencing, and random schedules.
 
-use netsplit_parts::record::NodeZone;
 use netsplit_parts::client::REQUESTS;
 use netsplit_parts::host::Hosted;
+use netsplit_parts::record::NodeZone;
 use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
@@ -22,7 +22,8 @@ const SYNC: Nanos = 2 * MILLISECOND;
 
 /// DataNodes with constant delays in two racks: the odd-numbered ones in one, and the even-numbered in the other.
 fn two_racks(nodes: u32) -> SetupBuilder {
-    let racks = (0..nodes).map(|index| NodeZone { node: format!("n{}", index + 1), zone: 1 + (index % 2) as u16 });
+    let racks =
+        (0..nodes).map(|index| NodeZone { node: format!("n{}", index + 1), zone: 1 + (index % 2) as u16 });
     SetupBuilder::new(&HDFS).no_service_time().sync_time(SYNC).constant_latency(HOP).nodes(nodes).zones(racks)
 }
 

@@ -325,7 +325,9 @@ fn add_statements(
             }
             is_open[session] =
                 *kind == Some(Begin) || (is_open[session] && !matches!(kind, Some(Commit | Rollback)));
-            script.statements.push(SessionStatement { session: format!("s{}", session + 1), text: piece.text.clone() });
+            script
+                .statements
+                .push(SessionStatement { session: format!("s{}", session + 1), text: piece.text.clone() });
         }
     }
     guessed.dedup_by_key(|(_, line)| *line);

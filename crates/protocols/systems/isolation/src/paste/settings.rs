@@ -38,7 +38,8 @@ const DIALECTS: [Dialect; 2] = [
 /// Adds the settings to a script that has its statements.
 pub(super) fn choose(script: &mut WholeScript, scanned: &Scanner) {
     let (product, id) = dialect(scanned).unzip();
-    let names_level = |statement: &SessionStatement| Statement::parse(&statement.text).is_ok_and(|it| it.level().is_some());
+    let names_level =
+        |statement: &SessionStatement| Statement::parse(&statement.text).is_ok_and(|it| it.level().is_some());
     let is_named = script.statements.iter().any(names_level);
     let products = DIALECTS.iter().map(|it| it.product).filter(|it| product.is_none_or(|own| own == *it));
     // The guarantees follow the setting, so it should be the weakest level that is in use. `None` is the least.

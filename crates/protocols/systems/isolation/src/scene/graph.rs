@@ -56,7 +56,11 @@ fn dependencies(evidence: &Evidence) -> DependencyGraph {
         };
         let label =
             Text::new(id).with("first", evidence.name(edge.from)).with("second", evidence.name(edge.to));
-        DependencyEdge { from: evidence.index(edge.from), to: evidence.index(edge.to), label: localize(&row.add_to(label)) }
+        DependencyEdge {
+            from: evidence.index(edge.from),
+            to: evidence.index(edge.to),
+            label: localize(&row.add_to(label)),
+        }
     };
     let mut graph = DependencyGraph::default();
     (graph.title, graph.subtitle) =
@@ -89,7 +93,11 @@ fn waits_for(waits: &Waits, title: String, label: &dyn Fn(SessionId, Wait) -> Te
     let sessions: Vec<usize> = (0..MAX_SESSIONS).filter(is_involved).collect();
     let index = |session| sessions.iter().take_while(|other| **other != session).count();
     let edge = |session: &usize| {
-        waits[*session].map(|wait| DependencyEdge { from: index(*session), to: index(wait.blocker), label: localize(&label(*session, wait)) })
+        waits[*session].map(|wait| DependencyEdge {
+            from: index(*session),
+            to: index(wait.blocker),
+            label: localize(&label(*session, wait)),
+        })
     };
     DependencyGraph {
         title,

@@ -134,7 +134,10 @@ impl<'a> Source<'a> {
         for (index, readers) in chain(database, versions, &self.views) {
             let version = &database.versions()[index];
             let label = equations(index, &|it| card_columns.contains(it));
-            row.versions.push(RowVersion { value: card(database, version, label), tag: tag(database, version, &readers) });
+            row.versions.push(RowVersion {
+                value: card(database, version, label),
+                tag: tag(database, version, &readers),
+            });
             if definition.is_example() {
                 row.meanings.push(self.terms.name(version.value));
             }

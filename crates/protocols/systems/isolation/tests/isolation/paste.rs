@@ -1,9 +1,9 @@
 //! Scripts as people write them, and the checks of a script's names.
 
-use netsplit_parts::capabilities::script::SessionStatement;
 use netsplit_lab::Experiment;
-use netsplit_lab::run::script::{ScriptScenario, ScriptFormat, scenario_for};
+use netsplit_lab::run::script::{ScriptFormat, ScriptScenario, scenario_for};
 use netsplit_lab::scenario::Scenario;
+use netsplit_parts::capabilities::script::SessionStatement;
 
 const SETUP: &str =
     "CREATE TABLE pots (id int PRIMARY KEY, tea text);\nINSERT INTO pots VALUES (1, 'green');\n";
@@ -15,7 +15,8 @@ fn format(scenario: &Scenario) -> ScriptFormat {
 /// Returns the statements as in `A BEGIN; B COMMIT`, and the remarks other than the one on the default level.
 #[track_caller]
 fn read(text: &str) -> (String, String) {
-    let ScriptScenario { scenario, remarks } = scenario_for(text).unwrap_or_else(|reason| panic!("{reason}\n{text}"));
+    let ScriptScenario { scenario, remarks } =
+        scenario_for(text).unwrap_or_else(|reason| panic!("{reason}\n{text}"));
     Experiment::open(&scenario).expect("a valid scenario");
     let statements = format(&scenario).statements(&scenario).into_iter();
     let statements =
@@ -318,7 +319,12 @@ fn headings_and_results_need_no_prompt() {
 fn a_search_leaves_indexes_and_the_rows_after_them_in_place() {
     let texts = ["CREATE TABLE a (b int)", "CREATE INDEX i ON a (b)", "INSERT INTO a VALUES (1)", "BEGIN"];
     let scenario = scenario_for(SETUP).expect("a setup").scenario;
-    assert_eq!(format(&scenario).script.preamble_length(&texts.map(|text| SessionStatement { session: "s1".to_owned(), text: text.to_owned() })), 3);
+    assert_eq!(
+        format(&scenario).script.preamble_length(
+            &texts.map(|text| SessionStatement { session: "s1".to_owned(), text: text.to_owned() })
+        ),
+        3
+    );
 }
 
 #[test]

@@ -111,7 +111,11 @@ impl ApiServer {
     }
 
     fn watch_etcd(&self, ctx: &mut Context<'_>) {
-        let watch = SessionMessage::Watch { watch: self.failovers, key: None, start_revision: self.cache.revision + 1 };
+        let watch = SessionMessage::Watch {
+            watch: self.failovers,
+            key: None,
+            start_revision: self.cache.revision + 1,
+        };
         send(self.etcd_member(), Message::Etcd(EtcdMessage(Etcd::Session(watch))), ctx);
     }
 

@@ -156,7 +156,10 @@ impl Container {
     }
 
     fn expose_metrics(&self, ctx: &mut Context<'_>) {
-        ctx.expose(self.run.pod, || EndpointNames { job: self.pod.workload_name().to_owned(), instance: self.pod.meta.name.to_string() });
+        ctx.expose(self.run.pod, || EndpointNames {
+            job: self.pod.workload_name().to_owned(),
+            instance: self.pod.meta.name.to_string(),
+        });
     }
 
     fn start(&mut self, ctx: &mut Context<'_>) {

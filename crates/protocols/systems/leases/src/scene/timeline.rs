@@ -1,8 +1,8 @@
 //! The board: each worker's leases over time, and below them what the store held.
 
 use netsplit_sim::fault::{Entry, FaultKind, Selector};
-use netsplit_sim::scene::{TransferRows, 
-    Board, Bracket, Fill, Header, Marker, Note, Span, Tone, Track, Tracks, Transfer, duration,
+use netsplit_sim::scene::{
+    Board, Bracket, Fill, Header, Marker, Note, Span, Tone, Track, Tracks, Transfer, TransferRows, duration,
 };
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
@@ -99,7 +99,10 @@ fn add_late_request(board: &mut Tracks, cluster: &Cluster<'_>, late: &LateReques
         )),
     };
     board.rows.push(Track::new(Header::new(text!("scene-leases-late-writes"))).with(point));
-    board.transfers.push(Transfer::new(TransferRows { source: late.worker.index(), target: last }, at, at + 1).hue(hue(late.token)));
+    board.transfers.push(
+        Transfer::new(TransferRows { source: late.worker.index(), target: last }, at, at + 1)
+            .hue(hue(late.token)),
+    );
 }
 
 /// The last time that a worker was paused.

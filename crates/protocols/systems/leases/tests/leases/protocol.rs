@@ -232,7 +232,11 @@ fn a_late_retry_is_applied_once() {
         let mut setup = mixed::baseline(&LEASES).seed(seed).nodes(3).rate(500.0).duration("gap", 0).build();
         (setup.workload.timeout, setup.workload.retries) = (400 * MILLISECOND, 5);
         let mut sim = leases::cluster(&setup);
-        for kind in [FaultKind::Loss(0.1), FaultKind::Duplicate(0.2), FaultKind::Reorder { probability: 0.2, delay: SECOND }] {
+        for kind in [
+            FaultKind::Loss(0.1),
+            FaultKind::Duplicate(0.2),
+            FaultKind::Reorder { probability: 0.2, delay: SECOND },
+        ] {
             let (at, duration, from) = (2 * SECOND, Some(2 * SECOND), vec![Selector::All]);
             sim.schedule_fault(faults::on(at, duration, kind, from));
         }

@@ -17,7 +17,7 @@ use super::{cluster, cluster_with};
 use netsplit_parts::build_on_demand;
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{ServerCount, Algorithm, Cap, Invariant, LOAD_BALANCING, Setup, Start, Uses};
+use netsplit_parts::record::{Algorithm, Cap, Invariant, LOAD_BALANCING, ServerCount, Setup, Start, Uses};
 
 // Indexes into `BASE.roles`.
 pub(super) const BALANCER: u8 = 0;

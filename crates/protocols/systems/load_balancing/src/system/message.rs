@@ -85,8 +85,12 @@ impl Message for Hop {
     fn exchange(&self) -> Option<Exchange> {
         match self {
             Self::Forward(work) => Some(Exchange::Request { request: work.ticket }),
-            Self::Response(ticket, Some(THROTTLED)) => Some(Exchange::Response { request: *ticket, status: 429 }),
-            Self::Response(ticket, Some(answer)) => Some(Exchange::Response { request: *ticket, status: answer.status() }),
+            Self::Response(ticket, Some(THROTTLED)) => {
+                Some(Exchange::Response { request: *ticket, status: 429 })
+            }
+            Self::Response(ticket, Some(answer)) => {
+                Some(Exchange::Response { request: *ticket, status: answer.status() })
+            }
             _ => None,
         }
     }

@@ -159,7 +159,8 @@ fn worker(setup: &Setup, name: String, role: u8, config: BackendConfig) -> (Node
     meta.cores = if config.sharing() { config.settings.workers } else { 0 };
     meta.absent = config.registers;
     if config.database.is_some() {
-        meta.keepalive_timeouts.push(KeepaliveTimeout { peer_role: declare::DATABASE, timeout: DATABASE_KEEPALIVE });
+        meta.keepalive_timeouts
+            .push(KeepaliveTimeout { peer_role: declare::DATABASE, timeout: DATABASE_KEEPALIVE });
     }
     (meta, Tier::Backend(Backend::new(Arc::new(config))))
 }

@@ -19,11 +19,11 @@ use super::message::{Hop, Wire};
 use super::params::Check;
 use super::tier::{Tier, TierTimer};
 use super::view;
-use netsplit_parts::maglev::WeightedBackend;
 use netsplit_parts::client::ClientMessage;
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::maglev;
+use netsplit_parts::maglev::WeightedBackend;
 
 const MAGLEV_TABLE_SIZE: u32 = 65_537;
 /// The number of unanswered probes at which a balancer is removed. It includes the probe just sent, so 3
@@ -89,7 +89,8 @@ impl Router {
         let before: Vec<Option<u32>> = self.config.flows.iter().map(|flow| self.balancer(*flow)).collect();
         self.live = live;
         if self.config.maglev {
-            let all: Vec<_> = self.live.iter().map(|index| WeightedBackend { number: *index, weight: 1 }).collect();
+            let all: Vec<_> =
+                self.live.iter().map(|index| WeightedBackend { number: *index, weight: 1 }).collect();
             self.table = Arc::new(maglev::table(&all, |index| format!("lb{}", index + 1), MAGLEV_TABLE_SIZE));
         }
         let after = self.config.flows.iter().map(|flow| self.balancer(*flow));

@@ -1,7 +1,7 @@
 //! A server of this pattern is a balancer, a backend, a router or the database.
 
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{LaneBand, ClusterView, localized};
+use netsplit_sim::view::{ClusterView, LaneBand, localized};
 
 use super::backend::{Backend, BackendTimer};
 use super::balancer::{Balancer, BalancerTimer, view};

@@ -3,7 +3,7 @@
 use std::num::NonZeroU32;
 
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{PeerState, WorkQueue, Body, Detail, Item, NodeView, Text};
+use netsplit_sim::view::{Body, Detail, Item, NodeView, PeerState, Text, WorkQueue};
 
 use super::backend::{Backend, Stage};
 use super::router::{MAX_MISSED_PROBES, Router};
@@ -13,7 +13,11 @@ pub(super) fn backend(backend: &Backend, status: &NodeStatus, detail: Detail) ->
     let mut view = NodeView::new(Body::Backend, role);
     view.hue = u32::from(backend.failing);
     if detail >= Detail::Card {
-        view.items.push(Item::Queue(WorkQueue { in_service: status.busy, waiting: status.waiting, limit: NonZeroU32::new(backend.config.settings.queue_limit) }));
+        view.items.push(Item::Queue(WorkQueue {
+            in_service: status.busy,
+            waiting: status.waiting,
+            limit: NonZeroU32::new(backend.config.settings.queue_limit),
+        }));
         view.items.push(Item::fact("lb-served", backend.served.to_string()));
         view.items.push(Item::fact("lb-errors", backend.errors.to_string()));
         if backend.failing {
@@ -49,7 +53,11 @@ pub(super) fn router(router: &Router, detail: Detail) -> NodeView {
                 .iter()
                 .filter(|flow| router.balancer(**flow) == Some(index as u32))
                 .count();
-            PeerState { node: node.0, state: count.to_string(), hue: u32::from(router.missed[index] >= MAX_MISSED_PROBES) }
+            PeerState {
+                node: node.0,
+                state: count.to_string(),
+                hue: u32::from(router.missed[index] >= MAX_MISSED_PROBES),
+            }
         });
         view.items.push(Item::Matrix { label: "lb-flows-by-balancer", peers: rows.collect() });
     }

@@ -51,7 +51,9 @@ impl Outcomes {
         {
             match observation.kind {
                 ObservationKind::Complete { outcome: Outcome::Ok(_), .. } => outcomes.ok += 1,
-                ObservationKind::Complete { outcome: Outcome::Fail(cause) | Outcome::Unknown(cause), .. } => {
+                ObservationKind::Complete {
+                    outcome: Outcome::Fail(cause) | Outcome::Unknown(cause), ..
+                } => {
                     *outcomes.failed.entry(cause).or_default() += 1;
                 }
                 _ => {}

@@ -4,7 +4,7 @@ use netsplit_parts::host::Hosted;
 use netsplit_parts::record::Setup;
 use netsplit_parts::workload::Workload;
 use netsplit_sim::declare::Value;
-use netsplit_sim::distribution::{MixtureComponent, Distribution};
+use netsplit_sim::distribution::{Distribution, MixtureComponent};
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::{ObservationKind, Outcome};
 use netsplit_sim::math;
@@ -150,7 +150,10 @@ fn latencies(sim: &mut Cluster<Hosted<Tier>>, seconds: u64) -> Vec<Nanos> {
 /// One answer in 100 is slow.
 fn slow_tail(values: &[(&'static str, Value)]) -> Vec<(&'static str, Value)> {
     let fast = Distribution::Uniform { min: 5 * MILLISECOND, max: 10 * MILLISECOND };
-    let distribution = Distribution::Mixture(vec![MixtureComponent { weight: 0.99, distribution: fast }, MixtureComponent { weight: 0.01, distribution: Distribution::Constant(SECOND) }]);
+    let distribution = Distribution::Mixture(vec![
+        MixtureComponent { weight: 0.99, distribution: fast },
+        MixtureComponent { weight: 0.01, distribution: Distribution::Constant(SECOND) },
+    ]);
     let mut all = vec![("service", Value::Distribution(distribution)), ("workers", Value::Int(10_000))];
     all.extend(values.iter().cloned());
     all

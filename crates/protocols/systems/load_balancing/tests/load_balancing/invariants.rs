@@ -86,7 +86,9 @@ fn value(param: &Param, rng: &mut Rng) -> Value {
         }
         (_, Kind::Duration { .. }) => Value::Duration(rng.choose(&[5 * ms, 30 * ms, 100 * ms, 500 * ms])),
         (_, Kind::Real { min: least, .. }) => Value::Real(least + f64::from(rng.below(5))),
-        (_, Kind::Distribution { default: distribution, .. }) => Value::Distribution(distribution.distribution()),
+        (_, Kind::Distribution { default: distribution, .. }) => {
+            Value::Distribution(distribution.distribution())
+        }
     }
 }
 

@@ -11,7 +11,7 @@ use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::Simulation;
 use netsplit_sim::cluster::Stop;
 use netsplit_sim::declare::Value;
-use netsplit_sim::distribution::{MixtureComponent, Distribution};
+use netsplit_sim::distribution::{Distribution, MixtureComponent};
 use netsplit_sim::history::{ObservationKind, Outcome};
 use netsplit_sim::math;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -139,7 +139,10 @@ fn several_workers_share_a_queue() {
 /// Two exponentials with balanced means, squared coefficient of variation 4.
 fn hyperexponential() -> Distribution {
     let p = f64::midpoint(1.0, 0.6f64.sqrt());
-    let part = |p: f64| MixtureComponent { weight: p, distribution: Distribution::Exponential { mean: (UNIT as f64 / (2.0 * p)).round() as Nanos } };
+    let part = |p: f64| MixtureComponent {
+        weight: p,
+        distribution: Distribution::Exponential { mean: (UNIT as f64 / (2.0 * p)).round() as Nanos },
+    };
     Distribution::Mixture(vec![part(p), part(1.0 - p)])
 }
 

@@ -26,7 +26,7 @@ pub(crate) struct Placed {
 
 impl Placed {
     pub(crate) fn point(&self) -> LanePoint {
-LanePoint { lane: self.event.id.node.index(), position: self.at }
+        LanePoint { lane: self.event.id.node.index(), position: self.at }
     }
 }
 

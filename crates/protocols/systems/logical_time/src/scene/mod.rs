@@ -5,7 +5,9 @@ mod selection;
 
 use netsplit_parts::process::diagram::{board_scene, pending_arrow};
 use netsplit_parts::process::{Host, LINK_KINDS};
-use netsplit_sim::scene::space_time::{LanePoint, Arrow, Button, Delivery, Event, Lane, Line, Sample, Symbol};
+use netsplit_sim::scene::space_time::{
+    Arrow, Button, Delivery, Event, Lane, LanePoint, Line, Sample, Symbol,
+};
 use netsplit_sim::scene::{Counter, Header, NodeLabel, Scene, SceneContext, SpaceTime, Tone};
 use netsplit_sim::{NodeId, text};
 
@@ -108,14 +110,15 @@ fn arrow(events: &[Placed], placed: &Placed, context: &SceneContext<'_>) -> Opti
     let id = placed.event.id;
     let (send, arrow) = match placed.event.kind {
         EventKind::Receive(send) => {
-            let from = columns::find(events, send).map_or(LanePoint { lane: send.node.index(), position: 0 }, Placed::point);
+            let from = columns::find(events, send)
+                .map_or(LanePoint { lane: send.node.index(), position: 0 }, Placed::point);
             (send, Arrow::new(from, placed.point()).tone(tone(events, placed)))
         }
         EventKind::Send(to) if events.iter().all(|other| other.event.kind != EventKind::Receive(id)) => {
             let delivery = pending_arrow(id.node, to, placed.time, LINK_KINDS.len() as u8, context).delivery;
             let before = if delivery == Delivery::Lost { placed } else { events.last()? };
             let end = LanePoint { lane: to.index(), position: before.at + COLUMN };
-(id, Arrow::new(placed.point(), end).delivery(delivery))
+            (id, Arrow::new(placed.point(), end).delivery(delivery))
         }
         _ => return None,
     };

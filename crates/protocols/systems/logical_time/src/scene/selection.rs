@@ -71,7 +71,8 @@ pub(crate) fn mark(diagram: &mut SpaceTime, events: &[Placed], selected: &Placed
                 count += 1;
             }
         }
-        let spans = edges.iter().map(|edges| LaneSpan { first: edges[index], last: edges[index + 1] }).collect();
+        let spans =
+            edges.iter().map(|edges| LaneSpan { first: edges[index], last: edges[index + 1] }).collect();
         diagram.regions.push(Region::new(text!(relation.heading), spans).id(relation.id).hue(relation.hue));
         diagram
             .legend
@@ -90,8 +91,9 @@ fn edges(events: &[Placed], selected: &Placed, lane: usize) -> [u64; 4] {
     if lane == selected.point().lane {
         return [0, selected.at, selected.at, u64::MAX];
     }
-    let related =
-        |wanted| events.iter().filter(move |it| it.point().lane == lane && order(it, selected) == Some(wanted));
+    let related = |wanted| {
+        events.iter().filter(move |it| it.point().lane == lane && order(it, selected) == Some(wanted))
+    };
     let past_end = related(Ordering::Less).next_back().map_or(0, |last| last.at + COLUMN / 2);
     let future_start = related(Ordering::Greater).next().map_or(u64::MAX, |first| first.at - COLUMN / 2);
     [0, past_end, future_start, u64::MAX]

@@ -1,6 +1,5 @@
 //! Checks the stories' claims, selecting, and the user's actions.
 
-use netsplit_sim::scene::space_time::LaneSpan;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::catalog::defaults::workbench_scenario;
 use netsplit_lab::present::stage::stage_snapshot;
@@ -8,6 +7,7 @@ use netsplit_lab::scene::Tone;
 use netsplit_lab::scene::space_time::{Delivery, Symbol};
 use netsplit_lab::stage::{Options, Picture};
 use netsplit_lab::{Experiment, Grade, scenario};
+use netsplit_sim::scene::space_time::LaneSpan;
 use netsplit_testkit::stories::{alternative, run_and_check, run_to_end, run_until, story};
 use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};

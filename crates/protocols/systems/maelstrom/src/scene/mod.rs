@@ -13,8 +13,9 @@ mod unique_ids;
 
 use std::ops::Range;
 
-use netsplit_sim::scene::{ClientServer, 
-    Counter, Group, NodeLabel, Quorum, Scene, SceneContext, Tone, Topology, TopologyShape, decimal, duration,
+use netsplit_sim::scene::{
+    ClientServer, Counter, Group, NodeLabel, Quorum, Scene, SceneContext, Tone, Topology, TopologyShape,
+    decimal, duration,
 };
 use netsplit_sim::time::Nanos;
 use netsplit_sim::{NodeId, text};
@@ -132,7 +133,9 @@ fn topology(run: &Run<'_>) -> Topology {
     let mut topology = Topology {
         title: text!("scene-code-title", count = count),
         servers: run.servers().collect(),
-        clients: clients(run.members).map(|(id, client)| ClientServer { client: id, server: client.server().0 }).collect(),
+        clients: clients(run.members)
+            .map(|(id, client)| ClientServer { client: id, server: client.server().0 })
+            .collect(),
         ..Topology::default()
     };
     let mut subtitle = "scene-code-latency";

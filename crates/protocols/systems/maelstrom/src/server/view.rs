@@ -1,6 +1,6 @@
 //! A server's details in the inspector.
 
-use netsplit_sim::view::{TableRow, Body, Detail, Item, NodeView, Text};
+use netsplit_sim::view::{Body, Detail, Item, NodeView, TableRow, Text};
 
 use super::{MAX_QUOTED_CHARS, Server};
 use crate::text::excerpt;
@@ -21,8 +21,11 @@ impl Server {
                 Item::fact("code-node-timers", self.timers.len().to_string()),
             ]);
         }
-        let row =
-            |name: &str, value: &str| TableRow { name: excerpt(name, MAX_QUOTED_CHARS), value: excerpt(value, MAX_QUOTED_CHARS), hue: 0 };
+        let row = |name: &str, value: &str| TableRow {
+            name: excerpt(name, MAX_QUOTED_CHARS),
+            value: excerpt(value, MAX_QUOTED_CHARS),
+            hue: 0,
+        };
         if !self.shown_values.is_empty() {
             let rows = self.shown_values.iter().map(|(name, value)| row(name, value));
             view.items.push(Item::Table { label: "code-node-values", rows: rows.collect() });

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use netsplit_sim::draw;
-use netsplit_sim::history::{Conditional, Cause, Function, Operation, Outcome, Step};
+use netsplit_sim::history::{Cause, Conditional, Function, Operation, Outcome, Step};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 use serde_json::{Map, Value, json};
@@ -256,7 +256,9 @@ impl Exchange {
     pub fn outcome(&self) -> Outcome {
         let indefinite = if self.request.may_write() { Outcome::Unknown } else { Outcome::Fail };
         match (&self.request, &self.response) {
-            (Request::Cas { .. }, Response::Ok(reply)) => Outcome::Ok(Conditional::applied_if(*reply == Reply::Done).encode()),
+            (Request::Cas { .. }, Response::Ok(reply)) => {
+                Outcome::Ok(Conditional::applied_if(*reply == Reply::Done).encode())
+            }
             (_, Response::Ok(Reply::Number(number))) => Outcome::Ok(Some(*number as u64)),
             (_, Response::Ok(_)) => Outcome::Ok(None),
             (_, Response::Error { is_definite: true, .. }) => Outcome::Fail(Cause::Error),

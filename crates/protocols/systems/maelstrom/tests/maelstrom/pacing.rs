@@ -1,13 +1,13 @@
 //! Slow programs run in short slices, and slicing never changes a run.
 
 use netsplit_interpreter::work_done;
-use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::present::causality::causal_past;
 use netsplit_lab::present::spacetime::SpaceTimeBuilder;
 use netsplit_lab::run::experiment::Editor;
 use netsplit_lab::run::experiment::bookmark::matches_saved_hash;
 use netsplit_lab::run::experiment::pacing::position_before;
+use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::scenario::Fault;
 use netsplit_lab::{Experiment, Options, SeekTarget};
 use serde_json::{Value, json};

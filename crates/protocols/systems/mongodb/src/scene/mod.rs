@@ -24,7 +24,7 @@ use netsplit_sim::time::Nanos;
 use super::oplog::{Op, OpTime};
 use super::server::Server;
 use members::Members;
-use netsplit_parts::client::{OpenOperation, Client};
+use netsplit_parts::client::{Client, OpenOperation};
 use netsplit_parts::names::{format_key, format_value};
 
 /// The entries that a member last rolled back.

@@ -66,7 +66,9 @@ use netsplit_parts::keyhash::{Bson, mongodb_hashed};
 use netsplit_parts::node_params::NodeParams;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{ServerCount, Algorithm, Cap, Hues, Invariant, Leader, Needs, SHARDING, Setup, Start};
+use netsplit_parts::record::{
+    Algorithm, Cap, Hues, Invariant, Leader, Needs, SHARDING, ServerCount, Setup, Start,
+};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
 pub static SHARDED: Algorithm = Algorithm {
@@ -334,6 +336,7 @@ fn meta(setup: &Setup, plan: &Plan, name: String, role: u8) -> NodeMeta {
     let mut meta = setup.meta(name, role);
     (meta.workers, meta.sync_time) = (1, plan.config.sync.clone());
     // A connection times out together with its heartbeat.
-    meta.keepalive_timeouts = [0, 1, 2].map(|role| KeepaliveTimeout { peer_role: role, timeout: plan.config.silence }).to_vec();
+    meta.keepalive_timeouts =
+        [0, 1, 2].map(|role| KeepaliveTimeout { peer_role: role, timeout: plan.config.silence }).to_vec();
     meta
 }

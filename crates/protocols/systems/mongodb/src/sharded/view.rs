@@ -2,8 +2,8 @@
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::{HashStep, 
-    Body, ClusterView, Detail, Item, KeyLocation, KeyRange, Mark, NodeView, Partitioning, Remedy,
+use netsplit_sim::view::{
+    Body, ClusterView, Detail, HashStep, Item, KeyLocation, KeyRange, Mark, NodeView, Partitioning, Remedy,
     ServerShare, StoredData, Text, localized,
 };
 
@@ -75,7 +75,10 @@ pub(super) fn shard(shard: &Shard, status: &NodeStatus, detail: Detail) -> NodeV
         let shard_version = table.shard_version(shard.set);
         view.items
             .push(Item::fact("sharded-version", format!("{}|{}", shard_version.major, shard_version.minor)));
-        view.items.push(Item::Strip { label: "sharded-map", ranges: ranges(table, &shard.plan, |_| false, equal_width) });
+        view.items.push(Item::Strip {
+            label: "sharded-map",
+            ranges: ranges(table, &shard.plan, |_| false, equal_width),
+        });
     }
     for donation in &shard.donations {
         let state = match donation.phase {
@@ -95,8 +98,10 @@ pub(super) fn config_server(config_server: &ConfigServer, status: &NodeStatus, d
     if detail > Detail::Dot {
         let table = config_server.routing_table();
         view.items.push(Item::fact("sharded-version", version(&table)));
-        view.items
-            .push(Item::Strip { label: "sharded-map", ranges: ranges(&table, &config_server.plan, |_| false, equal_width) });
+        view.items.push(Item::Strip {
+            label: "sharded-map",
+            ranges: ranges(&table, &config_server.plan, |_| false, equal_width),
+        });
     }
     view
 }
@@ -109,7 +114,10 @@ pub(super) fn router(router: &Router, detail: Detail) -> NodeView {
     {
         view.caption = localized("phrase-map-version", &[("version", &version(table))]);
         view.items.push(Item::fact("sharded-version", version(table)));
-        view.items.push(Item::Strip { label: "sharded-map", ranges: ranges(table, &router.plan, |_| false, equal_width) });
+        view.items.push(Item::Strip {
+            label: "sharded-map",
+            ranges: ranges(table, &router.plan, |_| false, equal_width),
+        });
     }
     view
 }
@@ -229,7 +237,10 @@ impl Overview for Member {
                 netsplit_parts::keyhash::mongodb_hashed(netsplit_parts::keyhash::Bson::Number(number as i64));
             hash.push(HashStep { label: "sharded-hash", value: hashed.to_string() });
         }
-        hash.push(HashStep { label: "sharded-range", value: format!("{} to {}", bound_name(chunk.from, plan), bound_name(end, plan)) });
+        hash.push(HashStep {
+            label: "sharded-range",
+            value: format!("{} to {}", bound_name(chunk.from, plan), bound_name(end, plan)),
+        });
         let mut route = vec![Text::new("sharded-way-router")];
         route.extend(owner.map(|owner| Text::new("sharded-way-shard").with("owner", NodeId(owner))));
         Some(KeyLocation {

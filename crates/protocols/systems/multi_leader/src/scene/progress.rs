@@ -1,6 +1,8 @@
 //! The board that shows how many of each site's writes every leader has applied.
 
-use netsplit_sim::scene::{AxisTick, Board, Bracket, Chip, Fill, Header, Scene, SceneContext, Span, Track, Tracks};
+use netsplit_sim::scene::{
+    AxisTick, Board, Bracket, Chip, Fill, Header, Scene, SceneContext, Span, Track, Tracks,
+};
 use netsplit_sim::text;
 
 use super::accepted;

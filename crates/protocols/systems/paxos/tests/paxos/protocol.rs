@@ -231,7 +231,10 @@ fn recovery(seed: u64) -> u64 {
             let ok = |client: &NodeId| {
                 let is_success = |observation: &Observation| {
                     observation.node == *client
-                        && matches!(observation.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. })
+                        && matches!(
+                            observation.kind,
+                            ObservationKind::Complete { outcome: Outcome::Ok(_), .. }
+                        )
                 };
                 observations.iter().any(is_success)
             };
@@ -267,9 +270,9 @@ fn schedule_write(sim: &mut Cluster<Hosted<Server>>, at: Nanos, client: u32, val
 
 fn answered(sim: &mut Cluster<Hosted<Server>>) -> Vec<Nanos> {
     let observations = engine::observations(sim);
-    let ok = observations
-        .iter()
-        .filter(|observation| matches!(observation.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. }));
+    let ok = observations.iter().filter(|observation| {
+        matches!(observation.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. })
+    });
     ok.map(|observation| observation.time).collect()
 }
 

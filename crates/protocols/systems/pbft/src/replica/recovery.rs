@@ -6,8 +6,8 @@
 
 use std::sync::Arc;
 
-use netsplit_sim::node::JobCounts;
 use netsplit_sim::NodeId;
+use netsplit_sim::node::JobCounts;
 use netsplit_sim::view::Text;
 
 use super::{Replica, Tally, send};

@@ -37,8 +37,7 @@ fn has_diverged(observer: &Observer<'_>, sequence: u64) -> bool {
 }
 
 fn proposed_at(observer: &Observer<'_>, sequence: u64) -> Vec<Option<Command>> {
-    let rounds =
-        observer.replicas.iter().filter_map(|(_, replica)| replica.transcript.rounds.get(&sequence));
+    let rounds = observer.replicas.iter().filter_map(|(_, replica)| replica.transcript.rounds.get(&sequence));
     rounds.flat_map(|round| &round.proposals).map(|proposal| proposal.command).collect()
 }
 

@@ -1,7 +1,9 @@
 //! The board in the style of the paper's figure 1: one column per step, and one arrow per message that has arrived.
 
 use netsplit_sim::scene::Tone;
-use netsplit_sim::scene::space_time::{LanePoint, Arrow, Event, Line, Outline, Phase, Sample, SpaceTime, Symbol};
+use netsplit_sim::scene::space_time::{
+    Arrow, Event, LanePoint, Line, Outline, Phase, Sample, SpaceTime, Symbol,
+};
 use netsplit_sim::small::Set;
 use netsplit_sim::text;
 
@@ -134,7 +136,13 @@ fn add_column<'a>(
     for (receipt, receiver) in deliveries {
         let candidate = if step >= Step::Request { agreement.candidate(receipt.digest) } else { None };
         let (lane, hue) = (lane_of(receipt.from.0), candidate.map_or(VIEW_CHANGE_HUE, |it| it.hue));
-        let mut arrow = Arrow::new(LanePoint { lane, position: start }, LanePoint { lane: lane_of(*receiver), position: end }).id(id).line(line).hue(hue);
+        let mut arrow = Arrow::new(
+            LanePoint { lane, position: start },
+            LanePoint { lane: lane_of(*receiver), position: end },
+        )
+        .id(id)
+        .line(line)
+        .hue(hue);
         // Only a request's first arrow in a column carries its name.
         if let Some(candidate) = candidate
             && step <= Step::PrePrepare

@@ -1,7 +1,9 @@
 //! The board that compares each machine's estimate of one clock with that clock's true offset.
 
 use netsplit_sim::node::NodeId;
-use netsplit_sim::scene::{AxisTick, Board, Chip, Header, Marker, Note, Scene, Span, Tone, Track, Tracks, duration};
+use netsplit_sim::scene::{
+    AxisTick, Board, Chip, Header, Marker, Note, Scene, Span, Tone, Track, Tracks, duration,
+};
 use netsplit_sim::text;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
@@ -35,7 +37,10 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
         .axis(text!("scene-ping-offset-axis"));
     let ticks = (-TICKS..=TICKS).map(|tick| tick * zero as i64 / TICKS);
     board.ticks = ticks
-        .map(|offset| AxisTick { position: zero.saturating_add_signed(offset), label: format!("{} ms", signed_milliseconds(offset)) })
+        .map(|offset| AxisTick {
+            position: zero.saturating_add_signed(offset),
+            label: format!("{} ms", signed_milliseconds(offset)),
+        })
         .collect();
     let truth = |node: u32| cluster.true_offset(node, target);
     board.rows =

@@ -21,7 +21,7 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::node::Action;
 use netsplit_sim::scene::{Group, Scene, SceneContext};
 use netsplit_sim::small::Set;
-use netsplit_sim::telemetry::{EndpointNames, self, Measured, Measurement};
+use netsplit_sim::telemetry::{self, EndpointNames, Measured, Measurement};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData, Text};
 use netsplit_sim::{Cluster, NodeId, Simulation, text};

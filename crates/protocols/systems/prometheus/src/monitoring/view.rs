@@ -6,7 +6,7 @@ use netsplit_sim::composite::Composite;
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{NodeLabel, Note, Tone};
 use netsplit_sim::text;
-use netsplit_sim::view::{TableRow, Body, Detail, Item, NodeView};
+use netsplit_sim::view::{Body, Detail, Item, NodeView, TableRow};
 
 use super::process::Process;
 
@@ -37,13 +37,19 @@ pub(super) fn observe(process: &Process, status: &NodeStatus, detail: Detail) ->
             if status.up {
                 view.items.push(Item::fact("prometheus-last-scrape", server.scrape_start.0.to_string()));
                 let remaining = server.scrape_due.saturating_sub(status.elapsed);
-                view.items.push(Item::Timer { label: "prometheus-next-scrape", remaining, total: server.config.scrape_interval });
+                view.items.push(Item::Timer {
+                    label: "prometheus-next-scrape",
+                    remaining,
+                    total: server.config.scrape_interval,
+                });
             }
             if detail == Detail::Full {
                 view.items
                     .push(Item::fact("prometheus-stored-series", server.store.series().count().to_string()));
-                let rows = server.health.iter().map(|(target, is_up)| {
-                    TableRow { name: target.get("instance").to_owned(), value: u8::from(*is_up).to_string(), hue: 0 }
+                let rows = server.health.iter().map(|(target, is_up)| TableRow {
+                    name: target.get("instance").to_owned(),
+                    value: u8::from(*is_up).to_string(),
+                    hue: 0,
                 });
                 view.items.push(Item::Table { label: "prometheus-targets", rows: rows.collect() });
             }

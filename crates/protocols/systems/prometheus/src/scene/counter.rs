@@ -1,6 +1,6 @@
 //! The chart of the counter that a request rate is computed from.
 
-use netsplit_sim::scene::{GraphLevel, CurveKind, Curve, Graph, Tracks, count};
+use netsplit_sim::scene::{Curve, CurveKind, Graph, GraphLevel, Tracks, count};
 use netsplit_sim::text;
 
 use super::graph::curve_points;

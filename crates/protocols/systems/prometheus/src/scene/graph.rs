@@ -1,7 +1,9 @@
 //! The board's line chart: the result of the panel's query, over the true series.
 
+use netsplit_sim::scene::{
+    Counter, Curve, CurveKind, CurvePoint, Graph, GraphLevel, Tone, Tracks, decimal, duration,
+};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::scene::{GraphLevel, CurvePoint, CurveKind, Counter, Curve, Graph, Tone, Tracks, decimal, duration};
 use netsplit_sim::{Simulation, text};
 
 use super::counter;
@@ -37,7 +39,7 @@ fn round_up(value: f64) -> f64 {
 }
 
 pub(super) fn curve_points(samples: &[(Nanos, f64)]) -> Vec<CurvePoint> {
- samples.iter().map(|&(position, value)| CurvePoint { position, value }).collect()
+    samples.iter().map(|&(position, value)| CurvePoint { position, value }).collect()
 }
 
 /// Adds the chart to the board, and returns the latest values of the dashboard and of reality.
@@ -71,11 +73,15 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality) 
     if let [line] = lines.as_slice()
         && step > config.scrape_interval
     {
-        let bar = |&(at, value): &(u64, f64)| vec![CurvePoint { position: at.saturating_sub(step), value }, CurvePoint { position: at, value }];
+        let bar = |&(at, value): &(u64, f64)| {
+            vec![CurvePoint { position: at.saturating_sub(step), value }, CurvePoint { position: at, value }]
+        };
         let bars = line.points.iter().map(bar).collect();
         graph.curves.push(Curve::new("", String::new(), bars).kind(CurveKind::Measurement).is_area(true));
     }
-    graph.curves.push(Curve::new("dashboard", label, segments.map(curve_points).collect()).kind(CurveKind::Measurement));
+    graph.curves.push(
+        Curve::new("dashboard", label, segments.map(curve_points).collect()).kind(CurveKind::Measurement),
+    );
 
     let values = || graph.curves.iter().flat_map(|curve| &curve.segments).flatten().map(|point| point.value);
     let (low, high) = (-round_up(-values().fold(0.0, f64::min)), round_up(values().fold(0.0, f64::max)));
@@ -88,9 +94,10 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality) 
             .iter()
             .map(|bound| seconds(*bound))
             .filter(|bound| (high / 8.0..=high).contains(bound));
-        graph.levels.extend(
-            bounds.map(|bound| GraphLevel { value: bound, label: text!("scene-prometheus-bucket", bound = format(Some(bound))) }),
-        );
+        graph.levels.extend(bounds.map(|bound| GraphLevel {
+            value: bound,
+            label: text!("scene-prometheus-bucket", bound = format(Some(bound))),
+        }));
         graph.levels.push(GraphLevel { value: high, label: String::new() });
     } else {
         graph.levels.push(level(high));

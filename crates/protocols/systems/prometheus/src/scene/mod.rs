@@ -4,9 +4,9 @@ mod counter;
 mod graph;
 mod rows;
 
-use netsplit_sim::scene::{AxisTick, 
-    Board, Chip, Counter, Fill, Flow, Group, NodeLabel, Note, Scene, SceneContext, Tone, Tracks, count,
-    decimal, duration,
+use netsplit_sim::scene::{
+    AxisTick, Board, Chip, Counter, Fill, Flow, Group, NodeLabel, Note, Scene, SceneContext, Tone, Tracks,
+    count, decimal, duration,
 };
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
@@ -114,5 +114,7 @@ fn ticks(board: &Tracks, scrape_interval: Nanos) -> Vec<AxisTick> {
         _ if step.is_multiple_of(MINUTE) => format!("{} min", at / MINUTE),
         _ => duration(at),
     };
-    (board.from.div_ceil(step)..=board.to / step).map(|index| AxisTick { position: index * step, label: label(index * step) }).collect()
+    (board.from.div_ceil(step)..=board.to / step)
+        .map(|index| AxisTick { position: index * step, label: label(index * step) })
+        .collect()
 }

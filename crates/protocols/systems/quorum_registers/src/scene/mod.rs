@@ -10,8 +10,8 @@ mod operations;
 use netsplit_parts::client::Client;
 use netsplit_parts::followed_key::FollowedKey;
 use netsplit_parts::names::{format_key, format_value};
-use netsplit_sim::scene::{ReplicaState, 
-    Board, Counter, Group, NodeLabel, Note, Outline, Scene, SceneContext, Tone, decimal,
+use netsplit_sim::scene::{
+    Board, Counter, Group, NodeLabel, Note, Outline, ReplicaState, Scene, SceneContext, Tone, decimal,
 };
 use netsplit_sim::text;
 

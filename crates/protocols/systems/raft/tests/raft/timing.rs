@@ -78,7 +78,8 @@ fn measure_operation(sim: &mut Raft, function: u64) -> (Nanos, usize) {
     let count = |sim: &dyn Simulation| sim.core().trace.iter().filter(between).count();
     let messages = count(sim) - count(quiet.as_ref());
     let observations = engine::observations(sim);
-    let done = |kind: &ObservationKind| matches!(kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. });
+    let done =
+        |kind: &ObservationKind| matches!(kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. });
     let end = observations
         .iter()
         .find(|observation| done(&observation.kind) && observation.time >= start)

@@ -1,8 +1,9 @@
 //! The board that shows which hash slots each server holds.
 
 use netsplit_parts::followed_key::FollowedKey;
-use netsplit_sim::scene::{AxisTick, TransferRows, 
-    Board, Bracket, Chip, Fill, Header, Note, Scene, Span as Bar, Tone, Track, Tracks, Transfer, count,
+use netsplit_sim::scene::{
+    AxisTick, Board, Bracket, Chip, Fill, Header, Note, Scene, Span as Bar, Tone, Track, Tracks, Transfer,
+    TransferRows, count,
 };
 use netsplit_sim::text;
 
@@ -20,8 +21,10 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, followed: &Fol
     if cluster.servers.first().is_some_and(|server| server.plan.config.replicas > 0) {
         tracks.subtitle = text!("scene-redis-asynchronous");
     }
-    tracks.ticks =
-        (0..=4).map(|quarter| quarter * u64::from(SLOTS) / 4).map(|slot| AxisTick { position: slot, label: count(slot) }).collect();
+    tracks.ticks = (0..=4)
+        .map(|quarter| quarter * u64::from(SLOTS) / 4)
+        .map(|slot| AxisTick { position: slot, label: count(slot) })
+        .collect();
     tracks.rows = cluster.servers.iter().map(|server| row(cluster, server)).collect();
     tracks.brackets = brackets(cluster);
     let slot = cluster.servers.first().map_or(0, |server| u64::from(server.plan.slot_of(followed.key)));

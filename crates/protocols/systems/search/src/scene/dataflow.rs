@@ -1,8 +1,8 @@
 //! The board that follows one search from the root to the shards and on to its result.
 
 use netsplit_parts::names::format_key;
-use netsplit_sim::scene::{TaskIndex, 
-    Board, Chip, Dataflow, Edge, Fill, Header, Phase, Scene, SceneContext, Tone, duration,
+use netsplit_sim::scene::{
+    Board, Chip, Dataflow, Edge, Fill, Header, Phase, Scene, SceneContext, TaskIndex, Tone, duration,
 };
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::{small, text};
@@ -105,7 +105,14 @@ pub(super) fn add_board(
         gather.push(result_chip(progress).id("result"));
     }
     let edges = tasks.iter().enumerate().flat_map(|(index, task)| {
-        [Edge::new(TaskIndex { phase: 0, index: 0 }, TaskIndex { phase: 1, index }, true), Edge::new(TaskIndex { phase: 1, index }, TaskIndex { phase: 2, index: 0 }, task.fill == Fill::Solid)]
+        [
+            Edge::new(TaskIndex { phase: 0, index: 0 }, TaskIndex { phase: 1, index }, true),
+            Edge::new(
+                TaskIndex { phase: 1, index },
+                TaskIndex { phase: 2, index: 0 },
+                task.fill == Fill::Solid,
+            ),
+        ]
     });
     let edges = edges.collect();
     let phases = vec![

@@ -36,9 +36,9 @@ fn cut_off_primary(id: &str, seed: u64) -> (f64, usize) {
     sim.schedule_fault(faults::on_nodes(5 * SECOND, 10 * SECOND, FaultKind::Partition(groups), &[]));
     sim.run(25 * SECOND, u64::MAX);
     let observations = engine::observations(&mut *sim);
-    let loss_notes = observations
-        .iter()
-        .filter(|o| matches!(&o.kind, ObservationKind::Note { text, is_notable: true } if text.id == "sl-lost-write"));
+    let loss_notes = observations.iter().filter(
+        |o| matches!(&o.kind, ObservationKind::Note { text, is_notable: true } if text.id == "sl-lost-write"),
+    );
     (engine::metric(&*sim, "lost_writes"), loss_notes.count())
 }
 
@@ -89,6 +89,8 @@ fn a_synchronous_write_takes_exactly_the_predicted_time() {
     sim.schedule_action(2 * SECOND + 1, operation);
     sim.run(3 * SECOND, u64::MAX);
     let observations = engine::observations(&mut *sim);
-    let end = observations.iter().find(|o| matches!(o.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. }));
+    let end = observations
+        .iter()
+        .find(|o| matches!(o.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. }));
     assert_eq!(end.map(|o| o.time - 2 * SECOND - 1), Some((5 + 2 * 11 + 1 + 5) * MILLISECOND));
 }

@@ -7,8 +7,8 @@ mod table;
 
 use netsplit_parts::process::diagram::{LaneEvent, LegendEntry};
 use netsplit_parts::process::{Host, Process, diagram};
-use netsplit_sim::scene::space_time::{LanePoint, LaneSpan, 
-    self, Arrow, Button, Delivery, Lane, Line, Region, Sample, SpaceTime, Symbol,
+use netsplit_sim::scene::space_time::{
+    self, Arrow, Button, Delivery, Lane, LanePoint, LaneSpan, Line, Region, Sample, SpaceTime, Symbol,
 };
 use netsplit_sim::scene::{Counter, Header, Scene, SceneContext, Tone};
 use netsplit_sim::text;
@@ -66,7 +66,9 @@ impl History {
     /// Iterates over the points of the cut, as `(lane, time, balance)`.
     fn cut(&self) -> impl Iterator<Item = (usize, Nanos, u32)> {
         self.events.iter().filter_map(|entry| match *entry {
-            LaneEvent { lane, time: at, event: Event::RecordBalance { snapshot, balance, .. } } if snapshot == self.snapshot => {
+            LaneEvent { lane, time: at, event: Event::RecordBalance { snapshot, balance, .. } }
+                if snapshot == self.snapshot =>
+            {
                 Some((lane, at, balance))
             }
             _ => None,
@@ -83,7 +85,11 @@ impl History {
     }
 
     fn balance_before(&self, time: Nanos, lane: usize, account: &Account) -> u32 {
-        let later = self.events.iter().rev().filter(|LaneEvent { lane: node, time: at, .. }| *node == lane && *at >= time);
+        let later = self
+            .events
+            .iter()
+            .rev()
+            .filter(|LaneEvent { lane: node, time: at, .. }| *node == lane && *at >= time);
         later.fold(account.balance, |balance, LaneEvent { event, .. }| match event {
             Event::Pay { amount, .. } => balance + amount,
             Event::Receive { transfer, .. } => balance - transfer.amount,
@@ -106,8 +112,10 @@ impl History {
             return;
         }
         let has_recorded = |host: &Host<Account>| host.process().recording(self.snapshot).is_some();
-        let mut spans: Vec<_> =
-            hosts.iter().map(|host| LaneSpan { first: 0, last: if has_recorded(host) { 0 } else { u64::MAX } }).collect();
+        let mut spans: Vec<_> = hosts
+            .iter()
+            .map(|host| LaneSpan { first: 0, last: if has_recorded(host) { 0 } else { u64::MAX } })
+            .collect();
         for (lane, at, balance) in self.cut() {
             spans[lane].last = after_transfers(at);
             let event = space_time::Event::new(lane, after_transfers(at)).symbol(Symbol::Square).hue(CUT_HUE);
@@ -131,7 +139,8 @@ impl History {
         for (message, mut arrow) in arrows.into_iter().filter(|(_, arrow)| arrow.to.position > board.from) {
             let [from, to] = [arrow.from.lane, arrow.to.lane].map(|lane| context.name(lane as u32));
             let Message::Transfer(transfer) = message else {
-                (arrow.from.position, arrow.to.position) = (after_transfers(arrow.from.position), after_transfers(arrow.to.position));
+                (arrow.from.position, arrow.to.position) =
+                    (after_transfers(arrow.from.position), after_transfers(arrow.to.position));
                 board.arrows.push(arrow.line(Line::Dashed).hue(MARKER_HUE).id(format!("{from}-marker-{to}")));
                 continue;
             };
@@ -146,9 +155,11 @@ impl History {
                 arrow.to.position += PAST_MARKER;
             }
             let line = if tone == Tone::Normal { Line::Normal } else { Line::Bold };
-            board
-                .events
-                .push(space_time::Event::new(arrow.from.lane, arrow.from.position).symbol(Symbol::SmallDot).tone(tone));
+            board.events.push(
+                space_time::Event::new(arrow.from.lane, arrow.from.position)
+                    .symbol(Symbol::SmallDot)
+                    .tone(tone),
+            );
             board.arrows.push(
                 arrow.line(line).tone(tone).label(dollars(transfer.amount)).id(format!("{from}-pays-{to}")),
             );
@@ -158,10 +169,8 @@ impl History {
     /// Returns a transfer's tone, and whether it was received after the cut. The tone is a warning if the transfer is
     /// rightly recorded in its channel, and bad if the snapshot counts it twice or not at all.
     fn classify(&self, transfer: Transfer, arrow: &Arrow) -> (Tone, bool) {
-        let on_arrival = self
-            .events
-            .iter()
-            .filter(|it| it.point() == arrow.to && arrow.delivery == Delivery::Arrived);
+        let on_arrival =
+            self.events.iter().filter(|it| it.point() == arrow.to && arrow.delivery == Delivery::Arrived);
         let mut events = on_arrival.map(|event| event.event);
         let received_after = events.find_map(|event| match event {
             Event::Receive { from, transfer: other, received_after }
@@ -217,11 +226,31 @@ fn lane(node: u32, account: &Account, context: &SceneContext<'_>) -> Lane {
 fn legend(board: &SpaceTime) -> Vec<(Sample, String)> {
     let has_tone = |tone| board.arrows.iter().any(|arrow| arrow.tone == tone);
     diagram::legend(&[
-        LegendEntry { is_needed: true, sample: Sample::Event(Symbol::Square, CUT_HUE, Tone::Normal), message: "scene-snapshots-legend-records" },
-        LegendEntry { is_needed: true, sample: Sample::Arrow(Line::Dashed, MARKER_HUE, Tone::Normal), message: "scene-snapshots-legend-marker" },
-        LegendEntry { is_needed: has_tone(Tone::Bad), sample: Sample::Arrow(Line::Bold, 0, Tone::Bad), message: "scene-snapshots-legend-miscounted" },
-        LegendEntry { is_needed: has_tone(Tone::Warning), sample: Sample::Arrow(Line::Bold, 0, Tone::Warning), message: "scene-snapshots-legend-channel" },
-        LegendEntry { is_needed: true, sample: Sample::Arrow(Line::Normal, 0, Tone::Normal), message: "scene-snapshots-legend-transfer" },
+        LegendEntry {
+            is_needed: true,
+            sample: Sample::Event(Symbol::Square, CUT_HUE, Tone::Normal),
+            message: "scene-snapshots-legend-records",
+        },
+        LegendEntry {
+            is_needed: true,
+            sample: Sample::Arrow(Line::Dashed, MARKER_HUE, Tone::Normal),
+            message: "scene-snapshots-legend-marker",
+        },
+        LegendEntry {
+            is_needed: has_tone(Tone::Bad),
+            sample: Sample::Arrow(Line::Bold, 0, Tone::Bad),
+            message: "scene-snapshots-legend-miscounted",
+        },
+        LegendEntry {
+            is_needed: has_tone(Tone::Warning),
+            sample: Sample::Arrow(Line::Bold, 0, Tone::Warning),
+            message: "scene-snapshots-legend-channel",
+        },
+        LegendEntry {
+            is_needed: true,
+            sample: Sample::Arrow(Line::Normal, 0, Tone::Normal),
+            message: "scene-snapshots-legend-transfer",
+        },
         LegendEntry { is_needed: true, sample: Sample::Cut(CUT_HUE), message: "scene-snapshots-legend-cut" },
     ])
 }

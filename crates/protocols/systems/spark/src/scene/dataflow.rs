@@ -1,6 +1,6 @@
 //! The second board: the state of each stage's tasks, and the shuffles between the stages.
 
-use netsplit_sim::scene::{TaskIndex, Chip, Dataflow, Edge, Fill, Header, Phase, Tone, count};
+use netsplit_sim::scene::{Chip, Dataflow, Edge, Fill, Header, Phase, TaskIndex, Tone, count};
 use netsplit_sim::small::Map;
 use netsplit_sim::text;
 
@@ -88,7 +88,13 @@ pub(super) fn board(members: Members<'_>, job: &JobView<'_>) -> Dataflow {
     for (column, boxes) in outputs.iter().enumerate() {
         for (from, is_available) in boxes.iter().enumerate() {
             let targets = 0..phases[column + 1].items.len();
-            edges.extend(targets.map(|to| Edge::new(TaskIndex { phase: column, index: from }, TaskIndex { phase: column + 1, index: to }, *is_available)));
+            edges.extend(targets.map(|to| {
+                Edge::new(
+                    TaskIndex { phase: column, index: from },
+                    TaskIndex { phase: column + 1, index: to },
+                    *is_available,
+                )
+            }));
         }
     }
     Dataflow::new(text!("scene-spark-dataflow"), phases, edges)

@@ -1,7 +1,7 @@
 //! The counters, the inspector and the explanations of violations agree with the run.
 
 use netsplit_lab::Experiment;
-use netsplit_lab::present::frame::{TableRowFrame, TableFrame, inspect_node};
+use netsplit_lab::present::frame::{TableFrame, TableRowFrame, inspect_node};
 use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::results::counter;
@@ -19,8 +19,11 @@ fn counters(experiment: &Experiment) -> Vec<String> {
 /// Returns the rows of a table in a node's inspector.
 fn table(experiment: &Experiment, node: &str, title: &str) -> Vec<(String, String)> {
     let node = experiment.frame().nodes.into_iter().find(|other| other.name == node).expect("it exists");
-    let TableFrame { rows, .. } =
-        inspect_node(experiment, node.id).tables.into_iter().find(|TableFrame { title: name, .. }| name == title).expect(title);
+    let TableFrame { rows, .. } = inspect_node(experiment, node.id)
+        .tables
+        .into_iter()
+        .find(|TableFrame { title: name, .. }| name == title)
+        .expect(title);
     rows.into_iter().map(|TableRowFrame { label: key, value, .. }| (key, value)).collect()
 }
 

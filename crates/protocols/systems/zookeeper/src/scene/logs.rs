@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use netsplit_sim::scene::{AxisTick, 
-    Board, Bracket, Chip, Fill, Folding, Header, Marker, Note, Scene, Span, Tone, Track, Tracks,
+use netsplit_sim::scene::{
+    AxisTick, Board, Bracket, Chip, Fill, Folding, Header, Marker, Note, Scene, Span, Tone, Track, Tracks,
 };
 use netsplit_sim::text;
 
@@ -41,7 +41,8 @@ pub(super) fn add_board(scene: &mut Scene, ensemble: &Ensemble<'_>) {
     let folding = Folding::new("scene-zk-transactions").quorum(ensemble.latest.1.majority() as u32);
     let tracks = Tracks::new(text!("scene-zk-logs"), 0, sequence.end());
     let mut tracks = tracks.axis("zxid").folding(folding);
-    let tick = |position: u64| Some(AxisTick { position, label: view::format_zxid(sequence.get(position)?.zxid) });
+    let tick =
+        |position: u64| Some(AxisTick { position, label: view::format_zxid(sequence.get(position)?.zxid) });
     tracks.ticks =
         runs.iter().flat_map(|run| [run.positions.start, run.positions.end - 1]).filter_map(tick).collect();
     tracks.ticks.dedup();

@@ -18,7 +18,7 @@ use netsplit_sim::text;
 use super::Member;
 use super::message::Role;
 use ensemble::Ensemble;
-use netsplit_parts::client::{OpenOperation, Client};
+use netsplit_parts::client::{Client, OpenOperation};
 
 /// The name of the total of lock acquisitions.
 pub(crate) const ACQUISITIONS: &str = "acquisitions";

@@ -81,7 +81,8 @@ impl Recorder {
         for observation in observations {
             match &observation.kind {
                 // Lock operations are checked by the lab.
-                ObservationKind::Invoke { operation: op, .. } if op.number >= Operation::FIRST_BACKGROUND => {}
+                ObservationKind::Invoke { operation: op, .. } if op.number >= Operation::FIRST_BACKGROUND => {
+                }
                 ObservationKind::Invoke { operation: op, .. } => {
                     let next = &mut self.next;
                     let process = *self.process.entry(observation.node.0).or_insert_with(|| {

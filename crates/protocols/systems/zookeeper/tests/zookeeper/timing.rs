@@ -57,7 +57,8 @@ fn write(sim: &mut Ensemble, at: Nanos, server: u32, value: u64) -> Nanos {
     sim.run(at + SECOND, u64::MAX);
     let observations = engine::observations(sim);
     let done = observations.iter().find(|observation| {
-        matches!(observation.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. }) && observation.time > at
+        matches!(observation.kind, ObservationKind::Complete { outcome: Outcome::Ok(_), .. })
+            && observation.time > at
     });
     done.expect("it is answered").time - at
 }

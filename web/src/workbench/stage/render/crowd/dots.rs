@@ -4,7 +4,7 @@
 //! changes to these dots do not invalidate the lower canvas, which holds the larger nodes.
 
 use netsplit_lab::catalog::ids::Dot;
-use netsplit_lab::present::frame::{QueueFrame, NodeStatus};
+use netsplit_lab::present::frame::{NodeStatus, QueueFrame};
 use netsplit_lab::{Frame, NodeFrame};
 use netsplit_raster::Color;
 
@@ -48,7 +48,9 @@ impl Renderer {
                 let stamp = self.raster.stamp(radius * style.radius, radius * style.line_width);
                 self.raster.draw_dot(stamp, x, y, style.color);
             }
-            if let Some(QueueFrame { waiting, .. }) = node.queue.filter(|_| draws_queues && position.radius >= 3.0) {
+            if let Some(QueueFrame { waiting, .. }) =
+                node.queue.filter(|_| draws_queues && position.radius >= 3.0)
+            {
                 let max_dots = (position.free_right / QUEUE_DOT_SPACING).clamp(0.0, MAX_QUEUE_DOTS) as u32;
                 for dot in 0..waiting.min(max_dots) {
                     let offset = position.radius + QUEUE_DOT_SPACING + f64::from(dot) * QUEUE_DOT_SPACING;

@@ -1,8 +1,8 @@
 //! Draws the links of a crowd that a fault affects: a cross if they are cut, and a dashed line if they are lossy
 //! or slow. Healthy links are not drawn.
 
-use netsplit_lab::stage::DirectedLink;
 use netsplit_lab::Frame;
+use netsplit_lab::stage::DirectedLink;
 use web_sys::CanvasRenderingContext2d as Canvas;
 
 use crate::workbench::stage::render::Renderer;

@@ -8,9 +8,9 @@ mod links;
 mod nodes;
 mod partition;
 
-use netsplit_lab::present::frame::QueueFrame;
 use netsplit_lab::Frame;
 use netsplit_lab::catalog::ids::Layout as Arrangement;
+use netsplit_lab::present::frame::QueueFrame;
 use netsplit_raster::Disc;
 use web_sys::CanvasRenderingContext2d as Canvas;
 

@@ -9,7 +9,7 @@
 
 use netsplit_lab::catalog::ids::{Body, Mark};
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::present::frame::{BadgeFrame, QueueFrame, NodeStatus};
+use netsplit_lab::present::frame::{BadgeFrame, NodeStatus, QueueFrame};
 use netsplit_lab::{FaultType, NodeFrame};
 use web_sys::CanvasRenderingContext2d as Canvas;
 

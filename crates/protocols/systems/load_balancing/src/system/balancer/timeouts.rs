@@ -11,7 +11,7 @@ use super::call::{ATTEMPT_BITS, AttemptOutcome, Phase, Selection};
 use super::limits::Limit;
 use super::{Balancer, BalancerTimer};
 use netsplit_parts::client::Answer;
-use netsplit_parts::deadlines::{ExpiredAttempt, Deadlines};
+use netsplit_parts::deadlines::{Deadlines, ExpiredAttempt};
 
 /// Sets a timer for the earliest deadline, unless one is already set.
 pub(super) fn arm(deadlines: &mut Deadlines, timer: BalancerTimer, ctx: &mut Ctx<'_, Tier>) {

@@ -3,7 +3,9 @@
 use std::num::NonZeroU32;
 
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{LaneBand, NodeBadge, RequestCount, PeerState, WorkQueue, Body, ClusterView, Detail, Item, NodeView, Text};
+use netsplit_sim::view::{
+    Body, ClusterView, Detail, Item, LaneBand, NodeBadge, NodeView, PeerState, RequestCount, Text, WorkQueue,
+};
 
 use super::{Balancer, Ledger};
 use netsplit_parts::declare::{gauge, total};
@@ -38,13 +40,21 @@ impl Balancer {
         if detail >= Detail::Card {
             view.items.push(Item::fact("lb-open", self.calls.len().to_string()));
             if self.config.limits_connections() {
-                view.items.push(Item::Queue(WorkQueue { in_service: 0, waiting: self.waiting_count, limit: NonZeroU32::new(self.config.settings.queue_max) }));
+                view.items.push(Item::Queue(WorkQueue {
+                    in_service: 0,
+                    waiting: self.waiting_count,
+                    limit: NonZeroU32::new(self.config.settings.queue_max),
+                }));
                 view.items.push(Item::fact("lb-waiting", self.waiting_count.to_string()));
             }
             let lone = self.peers.is_lone();
             let rows = self.peers.members().map(|(index, peer)| {
                 let is_excluded = peer.is_out(status.elapsed, lone);
-                PeerState { node: self.node(index).0, state: peer.open.to_string(), hue: u32::from(is_excluded) }
+                PeerState {
+                    node: self.node(index).0,
+                    state: peer.open.to_string(),
+                    hue: u32::from(is_excluded),
+                }
             });
             view.items.push(Item::Matrix { label: "lb-open-by-backend", peers: rows.collect() });
             if let Some(text) = self.why() {
@@ -59,7 +69,11 @@ impl Balancer {
                 let percent = |part: u64, total: u64| part as f64 * 100.0 / total.max(1) as f64;
                 let actual = percent(peer.tries, tries);
                 let ideal = percent(u64::from(peer.weight), weights);
-                PeerState { node: self.node(index).0, state: format!("{actual:.1} % · {ideal:.1} %"), hue: u32::from(actual > ideal * 1.1) }
+                PeerState {
+                    node: self.node(index).0,
+                    state: format!("{actual:.1} % · {ideal:.1} %"),
+                    hue: u32::from(actual > ideal * 1.1),
+                }
             });
             view.items.push(Item::Matrix { label: "lb-share-and-ideal", peers: rows.collect() });
             for (label, value) in [
@@ -119,7 +133,11 @@ pub(in super::super) fn overview(
         let excludes = |first: &&Balancer| first.peers.all[index].is_out(first.last_event_at, members == 1);
         if balancers.iter().any(excludes) {
             ejected += 1;
-            view.bands.push(LaneBand { lane: "ejected", label: format!("b{}", index + 1), hue: index as u32 + 1 });
+            view.bands.push(LaneBand {
+                lane: "ejected",
+                label: format!("b{}", index + 1),
+                hue: index as u32 + 1,
+            });
             view.badges.push(NodeBadge { node: first.node(index as u32).0, id: "left_out" });
         }
     }

@@ -1,7 +1,8 @@
 //! The picture of a balancer that hashes its clients: which backend each one uses, and which ones had to move.
 
-use netsplit_sim::scene::{CellIndex, 
-    Arrow, Board, Chip, Column, Counter, Fill, Flow, Header, NodeLabel, Note, Row, Scene, Table, Tone,
+use netsplit_sim::scene::{
+    Arrow, Board, CellIndex, Chip, Column, Counter, Fill, Flow, Header, NodeLabel, Note, Row, Scene, Table,
+    Tone,
 };
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
@@ -145,7 +146,10 @@ impl<'a> HashedClients<'a> {
         let arrow = |(column, it): (usize, &Placement)| {
             let from = row_of(it.moved_from?)?;
             let to = row_of(it.backend)?;
-            Some(Arrow::new(CellIndex { row: from, column }, CellIndex { row: to, column }).hue(self.hue(it.backend)))
+            Some(
+                Arrow::new(CellIndex { row: from, column }, CellIndex { row: to, column })
+                    .hue(self.hue(it.backend)),
+            )
         };
         table.arrows = self.moved().enumerate().filter_map(arrow).collect();
         table

@@ -5,7 +5,7 @@ use netsplit_sim::scene::duration;
 use netsplit_sim::text;
 
 use super::pool::Pool;
-use netsplit_parts::client::{ScheduleBacklog, Client};
+use netsplit_parts::client::{Client, ScheduleBacklog};
 
 /// A slowdown of more nodes than this is not described.
 const MAX_NAMED_NODES: usize = 6;
@@ -25,7 +25,9 @@ impl Demand {
         let by_balancers = (pool.config.settings.retries > 0)
             .then(|| pool.balancers.iter().map(|(_, balancer)| balancer.retries_in_flight()).sum());
         let overdue = clients().map(|(node, client)| {
-            client.schedule_backlog(pool.context.status(*node as u32).elapsed).map(|ScheduleBacklog { overdue, .. }| overdue)
+            client
+                .schedule_backlog(pool.context.status(*node as u32).elapsed)
+                .map(|ScheduleBacklog { overdue, .. }| overdue)
         });
         // Both may be retrying the same request, so the counts cannot be added.
         Self { retries: by_clients.max(by_balancers), overdue: overdue.sum() }

@@ -8,7 +8,7 @@ use super::REQUEST_HUE;
 use super::pool::{Member, Pool};
 use crate::system::balancer::Balancer;
 use crate::system::router::Router;
-use netsplit_parts::client::{ScheduleBacklog, Client};
+use netsplit_parts::client::{Client, ScheduleBacklog};
 
 /// A queue of this length is a warning, unless it is short for the number of workers.
 pub(super) const LONG_QUEUE: u64 = 10;
@@ -158,7 +158,9 @@ fn client_labels(pool: &Pool<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabel
 
 /// Describes a client that is behind its schedule, or whose open requests are mostly retries.
 fn client_backlog(client: &Client, elapsed: Nanos) -> Option<String> {
-    if let Some(ScheduleBacklog { delay: lag, .. }) = client.schedule_backlog(elapsed).filter(|backlog| backlog.delay >= NOTICEABLE_LAG) {
+    if let Some(ScheduleBacklog { delay: lag, .. }) =
+        client.schedule_backlog(elapsed).filter(|backlog| backlog.delay >= NOTICEABLE_LAG)
+    {
         return Some(text!("scene-lb-behind-schedule", time = duration(lag)));
     }
     let retries = client.retries_in_flight()?;

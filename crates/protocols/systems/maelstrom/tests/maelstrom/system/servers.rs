@@ -1,6 +1,6 @@
 use netsplit_lab::check::code::code_results;
-use netsplit_lab::present::code::{BodyField, self, message_body};
-use netsplit_lab::present::frame::{TableRowFrame, TableFrame, inspect_node};
+use netsplit_lab::present::code::{self, BodyField, message_body};
+use netsplit_lab::present::frame::{TableFrame, TableRowFrame, inspect_node};
 use netsplit_lab::teach::explanation::{Question, explain};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use serde_json::json;
@@ -176,7 +176,8 @@ fn the_inspector_and_the_console_show_a_programs_text_as_text() {
     let code = r"node.show({ role: '\ufdd0role-leader' }); node.disk.set('term', 3); console.log('\x1b[2J');";
     let run = finish(open(document("code_echo", &format!("{ECHO}{code}"), json!([]))));
     let rows = inspect_node(&run, 0).tables.into_iter().flat_map(|TableFrame { rows, .. }| rows);
-    let rows: Vec<String> = rows.map(|TableRowFrame { label: name, value, .. }| format!("{name}={value}")).collect();
+    let rows: Vec<String> =
+        rows.map(|TableRowFrame { label: name, value, .. }| format!("{name}={value}")).collect();
     assert_eq!(rows, ["role=\u{fffd}role-leader", "term=3"]);
     assert!(!console(&run, 0)[0].contains('\x1b'));
 }
@@ -206,5 +207,8 @@ fn messages_in_flight_have_their_type_and_body() {
     let labels: Vec<&str> =
         messages.iter().map(|message| &*legend[usize::from(message.kind)].label).collect();
     assert_eq!(labels, ["relay", "relay", "other type"]);
-    assert!(message_body(&run, &messages[1]).contains(&BodyField { name: "value".to_owned(), json: "8".to_owned() }));
+    assert!(
+        message_body(&run, &messages[1])
+            .contains(&BodyField { name: "value".to_owned(), json: "8".to_owned() })
+    );
 }

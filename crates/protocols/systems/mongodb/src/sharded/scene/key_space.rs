@@ -4,7 +4,9 @@
 
 use std::ops::Range;
 
-use netsplit_sim::scene::{AxisTick, TransferRows, Bracket, Chip, Fill, Header, Note, Span, Tone, Track, Tracks, Transfer};
+use netsplit_sim::scene::{
+    AxisTick, Bracket, Chip, Fill, Header, Note, Span, Tone, Track, Tracks, Transfer, TransferRows,
+};
 use netsplit_sim::text;
 
 use super::snapshot::{Migration, NEWEST, ShardSet, Snapshot, Status};
@@ -23,7 +25,8 @@ pub(super) fn board(snapshot: &Snapshot<'_>) -> Tracks {
     let mut board = Tracks::new(text!("scene-mongodb-key-space"), 0, end).scale("scene-mongodb-scale");
     if snapshot.is_ranged() {
         let documents = (0..).zip(&snapshot.documents).step_by(end as usize / 4);
-        board.ticks = documents.map(|(position, (_, key))| AxisTick { position, label: format_key(*key) }).collect();
+        board.ticks =
+            documents.map(|(position, (_, key))| AxisTick { position, label: format_key(*key) }).collect();
     } else {
         board.subtitle = text!("scene-mongodb-hash-order");
     }
@@ -133,6 +136,9 @@ fn transfer(snapshot: &Snapshot<'_>, migration: &Migration, first_shard: usize) 
     };
     let range = &migration.range;
     let (Range { start, .. }, (copied, _)) = (snapshot.positions(range), snapshot.progress(range));
-    let rows = TransferRows { source: first_shard + usize::from(range.donor), target: first_shard + usize::from(range.recipient) };
+    let rows = TransferRows {
+        source: first_shard + usize::from(range.donor),
+        target: first_shard + usize::from(range.recipient),
+    };
     Some(Transfer::new(rows, start, start + copied.max(1)).hue(shard_hue(range.donor)).note(note))
 }

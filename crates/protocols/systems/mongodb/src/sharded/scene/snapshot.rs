@@ -9,7 +9,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 use crate::scene::members::Members;
 use crate::sharded::routing_table::{FIRST_METADATA_KEY, KeyPosition, Move, RoutingTable};
 use crate::sharded::{Member, Phase, Plan, Router, Shard, Stage, view};
-use netsplit_parts::client::{OpenOperation, Client};
+use netsplit_parts::client::{Client, OpenOperation};
 use netsplit_parts::names::format_key;
 
 /// How long an aborted migration stays on the board.

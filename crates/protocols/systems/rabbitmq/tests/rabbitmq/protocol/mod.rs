@@ -41,7 +41,9 @@ fn summarize(sim: &mut Cluster<Hosted<Member>>) -> (Vec<Nanos>, Vec<&'static str
     for Observation { time, node, kind, .. } in observations {
         match kind {
             ObservationKind::Invoke { operation, .. } => started.push((node, operation.number, time)),
-            ObservationKind::Complete { number, outcome: Outcome::Ok(_), .. } if number < Operation::FIRST_BACKGROUND => {
+            ObservationKind::Complete { number, outcome: Outcome::Ok(_), .. }
+                if number < Operation::FIRST_BACKGROUND =>
+            {
                 let invocation =
                     started.iter().rev().find(|(client, other, _)| (*client, *other) == (node, number));
                 latencies.push(time - invocation.expect("begun").2);
@@ -345,7 +347,9 @@ fn publishers_served_around_partition(partitions: &'static str) -> [usize; 4] {
     let mut served = [(); 4].map(|()| Vec::new());
     for Observation { time, node, kind, .. } in observations {
         match kind {
-            ObservationKind::Complete { number, outcome: Outcome::Ok(_), .. } if number < Operation::FIRST_BACKGROUND => {
+            ObservationKind::Complete { number, outcome: Outcome::Ok(_), .. }
+                if number < Operation::FIRST_BACKGROUND =>
+            {
                 let spans = [(0, 10), (75, 85), (110, 120), (145, 155)];
                 for (span, served) in spans.into_iter().zip(&mut served) {
                     if (span.0 * SECOND..span.1 * SECOND).contains(&time) && !served.contains(&node) {

@@ -308,7 +308,10 @@ pub fn inject_random_fault(
         }
         13 => FaultKind::Loss(share),
         14 => FaultKind::Duplicate(share),
-        15 | 16 => FaultKind::Reorder { probability: share, delay: 20 * MILLISECOND + rng.next_u64() % (300 * MILLISECOND) },
+        15 | 16 => FaultKind::Reorder {
+            probability: share,
+            delay: 20 * MILLISECOND + rng.next_u64() % (300 * MILLISECOND),
+        },
         17 => FaultKind::ClockDrift((2.0 * rng.unit() - 1.0) * drift),
         18 => FaultKind::Latency(20 * MILLISECOND + rng.next_u64() % (300 * MILLISECOND)),
         _ => FaultKind::StallDisk,
