@@ -12,7 +12,7 @@ use netsplit_protocols::aliases::Alias;
 use netsplit_protocols::operations::Object;
 use netsplit_protocols::parts::capabilities::Capabilities;
 use netsplit_protocols::registry::{
-    self, Algorithm, FormerMessage, IndexEntry, Preset, PresetValue, ProductName, ServerCount,
+    self, Algorithm, IndexEntry, Preset, PresetValue, ProductName, ServerCount,
 };
 use netsplit_protocols::systems::maelstrom;
 use netsplit_scenario::catalogue::{

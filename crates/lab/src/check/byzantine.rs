@@ -7,7 +7,6 @@ use netsplit_sim::time::Nanos;
 
 use crate::catalog::twins;
 use crate::run::experiment::Experiment;
-use crate::run::recording::recorder::NoOpEntry;
 use crate::run::timeline::entry::EntryKind;
 use crate::run::twins::has_twins;
 

@@ -18,7 +18,7 @@ use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::bookmark::default_opening_time;
 use crate::run::experiment::statistics::OperationCounts;
-use crate::run::marks::{EventMark, Period};
+use crate::run::marks::Period;
 use crate::run::recording::stalls::long_wait_threshold;
 
 /// A stall (a period in which requests are pending and none succeeds) that delays at least this many new

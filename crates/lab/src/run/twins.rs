@@ -9,7 +9,6 @@
 use netsplit_scenario::names::NameSet;
 use netsplit_scenario::twins::{identity, twin_name};
 use netsplit_scenario::{Duration, Fault, Problems, Scenario, Target};
-use netsplit_sim::core::TwinPair;
 use netsplit_sim::fault::FaultType;
 use netsplit_sim::{NodeId, Simulation, twins};
 

@@ -172,7 +172,7 @@ impl ChartSpec {
         let point_count = source.lines.first().map_or(0, |line| line.values.len());
         let sum_at = |point: usize| {
             let lines = self.source_lines.iter().filter_map(|line| source.lines.get(*line));
-            let values: Vec<f64> = lines.filter_map(|line| line.values.get(point)?).collect();
+            let values: Vec<f64> = lines.filter_map(|line| *line.values.get(point)?).collect();
             (!values.is_empty()).then(|| values.iter().sum())
         };
         (0..point_count).map(sum_at).collect()

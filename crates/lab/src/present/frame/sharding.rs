@@ -1,7 +1,7 @@
 //! Builds the frames that show how keys are sharded across servers, and where a single key is stored.
 
 use netsplit_protocols::parts::names;
-use netsplit_sim::view::{HashStep, KeyLocation, Partitioning, RequestCount, ServerShare};
+use netsplit_sim::view::{HashStep, KeyLocation, Partitioning, ServerShare};
 
 use crate::i18n::text;
 use crate::present::frame::{

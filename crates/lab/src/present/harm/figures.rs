@@ -6,7 +6,7 @@ use super::outage::{Gaps, longest_gaps};
 use super::work::Work;
 use super::{Experience, Harm, HarmKind};
 use crate::present::narration::reasons::narrator;
-use crate::run::marks::{EventMark, Period};
+use crate::run::marks::Period;
 use crate::run::monitors::lost_writes;
 use crate::run::recording::latency::{BUCKET_DIGITS, LatencyHistogram};
 

@@ -19,9 +19,7 @@ use netsplit_scenario::Zone;
 use netsplit_sim::declare::MessageKind;
 use netsplit_sim::network::DirectedLink;
 use netsplit_sim::node::Action;
-use netsplit_sim::scene::{
-    Board, BoardKind, ClientServer, DECIMAL_MARK, GROUP_MARK, Group, Scene, SceneContext, Table,
-};
+use netsplit_sim::scene::{Board, BoardKind, DECIMAL_MARK, GROUP_MARK, Group, Scene, SceneContext, Table};
 use netsplit_sim::trace::Ring;
 use netsplit_stage::{InFlight, LinkState, Partition, Snapshot};
 

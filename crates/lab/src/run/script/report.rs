@@ -47,7 +47,7 @@ pub struct KeyChoice {
 pub fn key_choices(experiment: &Experiment) -> impl Iterator<Item = KeyChoice> {
     experiment.capabilities.key_settings.split(' ').filter_map(|id| {
         match experiment.instance().settings().get(id)? {
-            declare::Value::Choice(option) => Some(KeyChoice { setting: id, option: option }),
+            declare::Value::Choice(option) => Some(KeyChoice { setting: id, option }),
             _ => None,
         }
     })

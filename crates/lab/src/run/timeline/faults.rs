@@ -13,7 +13,6 @@ use crate::catalog::ids::FaultType;
 use crate::catalog::no_op_faults::no_op_reason;
 use crate::i18n::{labels, nodes, text};
 use crate::run::experiment::Experiment;
-use crate::run::recording::recorder::NoOpEntry;
 use crate::run::recording::records::LifecycleEvent;
 use crate::run::timeline::entry::Origin;
 use crate::run::timeline::leader::with_leader_resolved;

@@ -14,7 +14,7 @@ use crate::run::instance::Instance;
 use crate::run::setup::part_name;
 use crate::run::timeline::entry::{Entry, EntryKind, Origin};
 use crate::run::timeline::faults::names_mut;
-use crate::run::timeline::{LeaderHit, resolve};
+use crate::run::timeline::resolve;
 
 /// The key whose leader is targeted if each partition has its own. It is the workload's most popular key.
 const LEADER_KEY: &str = "k0";

@@ -9,7 +9,6 @@ use netsplit_sim::{NodeId, node};
 
 use crate::run::experiment::Experiment;
 use crate::run::numbering::whole_core;
-use crate::run::recording::recorder::NoOpEntry;
 use crate::run::timeline::entry::{EntryKind, Origin};
 use crate::run::timeline::leader::engine_faults;
 

@@ -18,7 +18,6 @@ use crate::run::design::{algorithm_at, part_leader};
 use crate::run::experiment::Experiment;
 use crate::run::marks::Period;
 use crate::run::numbering::message_label;
-use crate::run::recording::recorder::NoOpEntry;
 use crate::run::script::ScriptFormat;
 use crate::run::timeline::entry::Origin;
 use crate::run::timeline::leader::engine_faults;
