@@ -34,20 +34,24 @@ use crate::question::{Answer, Field, Question, Table};
 #[derive(Debug)]
 pub struct Kind {
     id: &'static str,
-    /// The kind's bit in the code of a set. It never changes.
+    /// The code that names a [set of problems](crate::ProblemSet) has one bit for each kind. This is the position of
+    /// that bit. It never changes, because students keep their codes.
     pub(crate) bit: u32,
     lesson: &'static str,
-    system: (&'static str, &'static str),
+    /// The pattern and an algorithm of the system that it simulates.
+    pattern: &'static str,
+    algorithm: &'static str,
     pub(crate) generate: fn(&mut Dice) -> Option<Box<dyn Case>>,
 }
 
 macro_rules! kind {
-    ($bit:literal, $id:literal, $module:ident, $lesson:literal, $system:expr) => {
+    ($bit:literal, $id:literal, $module:ident, $lesson:literal, ($pattern:expr, $algorithm:expr)) => {
         Kind {
             id: $id,
             bit: $bit,
             lesson: $lesson,
-            system: $system,
+            pattern: $pattern,
+            algorithm: $algorithm,
             generate: |dice| on_demand!(part::PRACTICE, $module::generate(dice).map(Box::<dyn Case>::from)),
         }
     };
@@ -114,9 +118,9 @@ impl Kind {
         self.lesson
     }
 
-    /// Returns the ids of the pattern and of an algorithm of the system that it simulates.
-    pub fn system(&self) -> (&'static str, &'static str) {
-        self.system
+    /// Returns a scenario of the system that it simulates, with default settings.
+    pub fn default_scenario(&self) -> Scenario {
+        Scenario::new(self.pattern, self.algorithm)
     }
 }
 
@@ -145,6 +149,7 @@ pub(crate) trait Case {
 
     fn run(&self) -> Scenario;
 
+    /// Returns a sentence about the harm of the student's mistake, and a run in which the system makes it.
     fn mistaken_run(&self, _answer: &Answer) -> Option<(String, Scenario)> {
         None
     }

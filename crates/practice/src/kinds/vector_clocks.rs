@@ -19,29 +19,41 @@ pub(super) struct Timestamps {
 }
 
 pub(super) fn generate(dice: &mut Dice) -> Option<Timestamps> {
-    let choose = |history: &History, dice: &mut Dice| {
-        // One of the events is a receive that brings news of a third process.
-        let relays_news = |&(send, receive): &(usize, usize)| {
-            let third = 3 - history.events[send].process - history.events[receive].process;
-            history.events[receive].vector[third] > vector_before(history, receive)[third]
-        };
-        let (_, relayed) = history.messages().find(relays_news)?;
-        // The others have heard of another process too. Receives come first, because they need the whole rule.
-        let has_heard =
-            |event: &usize| history.events[*event].vector.iter().filter(|it| **it > 0).count() > 1;
-        let mut others: Vec<usize> =
-            (0..history.events.len()).filter(|it| *it != relayed).filter(has_heard).collect();
-        dice.shuffle(&mut others);
-        let receive = others.remove(others.iter().position(|it| history.events[*it].send.is_some())?);
-        let mut asked = vec![relayed, receive, *others.first()?];
-        asked.sort_unstable();
-        // Their labels need room on a phone.
-        let is_close =
-            |a: usize, b: usize| history.events[a].process == history.events[b].process && a.abs_diff(b) < 4;
-        let is_crowded = [(0, 1), (0, 2), (1, 2)].iter().any(|(a, b)| is_close(asked[*a], asked[*b]));
-        (!is_crowded).then_some(asked)
-    };
-    History::search(dice, &choose).map(|(history, asked)| Timestamps { history, asked })
+    History::search(dice, &choose_events).map(|(history, asked)| Timestamps { history, asked })
+}
+
+/// Chooses the three events to ask about, if the history has suitable ones. The first receive brings news of a third
+/// process. The second is any other receive, because only a receive needs the whole rule.
+fn choose_events(history: &History, dice: &mut Dice) -> Option<Vec<usize>> {
+    let (_, relayed) = history.messages().find(|&(send, receive)| relays_news(history, send, receive))?;
+    let mut others: Vec<usize> = (0..history.events.len())
+        .filter(|&event| event != relayed && has_heard_of_another_process(history, event))
+        .collect();
+    dice.shuffle(&mut others);
+    let is_receive = |event: &usize| history.events[*event].send.is_some();
+    let receive = others.remove(others.iter().position(is_receive)?);
+    let mut asked = vec![relayed, receive, *others.first()?];
+    asked.sort_unstable();
+    let is_crowded =
+        [(0, 1), (0, 2), (1, 2)].iter().any(|&(a, b)| labels_collide(history, asked[a], asked[b]));
+    (!is_crowded).then_some(asked)
+}
+
+/// Returns whether a message advances the receiver's entry for a process other than the sender and itself.
+fn relays_news(history: &History, send: usize, receive: usize) -> bool {
+    let ends = [history.events[send].process, history.events[receive].process];
+    let before = vector_before(history, receive);
+    let after = history.events[receive].vector;
+    (0..PROCESSES.len()).any(|process| !ends.contains(&process) && after[process] > before[process])
+}
+
+fn has_heard_of_another_process(history: &History, event: usize) -> bool {
+    history.events[event].vector.iter().filter(|count| **count > 0).count() > 1
+}
+
+/// Returns whether the labels of two events would overlap on a phone.
+fn labels_collide(history: &History, a: usize, b: usize) -> bool {
+    history.events[a].process == history.events[b].process && a.abs_diff(b) < 4
 }
 
 /// Returns the clock of an event's process just before that event.
@@ -50,26 +62,31 @@ fn vector_before(history: &History, event: usize) -> Vector {
 }
 
 impl Timestamps {
+    /// Returns the id of the message that explains a wrong timestamp, if it comes from a common mistake.
     fn mistake(&self, event: usize, given: Vector) -> Option<&'static str> {
         let before = vector_before(&self.history, event);
         let it = &self.history.events[event];
+        let own = it.vector[it.process];
+        let sender = it.send.map(|send| &self.history.events[send]);
         let with_own = |mut vector: Vector, own: i64| {
             vector[it.process] = own;
             vector
         };
-        let own = it.vector[it.process];
-        let sender = it.send.map(|send| &self.history.events[send]);
-        let direct_news = sender.map(|sender| {
-            let mut vector = with_own(before, own);
+        let not_incremented = with_own(it.vector, own - 1);
+        let only_own_entry = with_own(Vector::default(), own);
+        let message_ignored = with_own(before, own);
+        let copied_from_message = sender.map(|sender| with_own(sender.vector, own));
+        let only_senders_entry_merged = sender.map(|sender| {
+            let mut vector = message_ignored;
             vector[sender.process] = it.vector[sender.process];
             vector
         });
         let mistakes = [
-            (Some(with_own(it.vector, own - 1)), "practice-vector-clocks-mistake-increment"),
-            (Some(with_own(Vector::default(), own)), "practice-vector-clocks-mistake-maximum"),
-            (Some(with_own(before, own)), "practice-vector-clocks-mistake-maximum"),
-            (sender.map(|sender| with_own(sender.vector, own)), "practice-vector-clocks-mistake-overwrite"),
-            (direct_news, "practice-vector-clocks-mistake-direct"),
+            (Some(not_incremented), "practice-vector-clocks-mistake-increment"),
+            (Some(only_own_entry), "practice-vector-clocks-mistake-maximum"),
+            (Some(message_ignored), "practice-vector-clocks-mistake-maximum"),
+            (copied_from_message, "practice-vector-clocks-mistake-overwrite"),
+            (only_senders_entry_merged, "practice-vector-clocks-mistake-direct"),
         ];
         mistakes
             .into_iter()

@@ -15,6 +15,13 @@
 //! | `...` | All remaining words, if there are any |
 //! | `{check_interval}` | One word, which becomes the value of this parameter or alias |
 //! | `{retry_on...}` | The same for all remaining words |
+//!
+//! A pattern matches a *line*, which is a setting written as words: `"random": "two"` is the line `random two`. This
+//! rule gives that line its meaning:
+//!
+//! ```json
+//! {"line": "random two", "algorithm": "two_choices", "sets": {"choices": 2}}
+//! ```
 
 mod pattern;
 
@@ -44,7 +51,7 @@ struct Product {
     closest: BTreeMap<String, String>,
 }
 
-/// The meaning of a line in this form. Of the rules that match a line, the first that fits the algorithm applies.
+/// The meaning of the lines that match a pattern. Of the rules that match a line, the first that fits the algorithm applies.
 #[derive(Debug, Default)]
 pub(crate) struct Rule {
     pub line: Pattern,
@@ -52,6 +59,7 @@ pub(crate) struct Rule {
     pub only_with: Vec<String>,
     /// The algorithm that it chooses.
     pub algorithm: Option<String>,
+    /// The values that it gives to parameters.
     pub sets: Params,
     /// The values of the parameters that the document does not set itself.
     pub defaults: Params,
@@ -83,7 +91,7 @@ impl Directives {
         self.rules().flat_map(|rule| rule.line.names().chain(rule.line.blocks()))
     }
 
-    /// Returns whether the parameter or alias with this name has more values as a directive.
+    /// Returns whether a parameter or alias shares its name with a block, or with a directive that takes arguments.
     pub(crate) fn adds_values_to(&self, name: &str) -> bool {
         let line = Line::new(name, &Value::Null);
         self.is_block(name) || self.rules().any(|rule| rule.line.continues(&line))

@@ -8,7 +8,6 @@
 //! | `result&result=…` | A student's answers to a set |
 
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::url_params::parameter;
 use netsplit_lab::teach::lesson::RESULT_PARAMETER;
 use netsplit_on_demand::part;
@@ -50,7 +49,7 @@ pub(super) enum Opened {
 /// Returns the parts that are missing to generate problems of these kinds.
 pub(super) fn missing_parts(kinds: &[&Kind]) -> Vec<&'static str> {
     // Only this part can tell which others its runs need.
-    let run = |kind: &Kind| Scenario::new(kind.system().0, kind.system().1);
+    let run = Kind::default_scenario;
     if !parts::is_loaded(part::BUILD)
         && kinds.iter().any(|kind| systems::needs_screen(&run(kind), part::BUILD))
     {

@@ -296,7 +296,7 @@ impl Subject {
         match kind {
             FailureKind::ColdCache => 0,
             FailureKind::Spike => SPIKE_SECONDS,
-            FailureKind::Peak => self.peak.map_or(0, |Peak { seconds: seconds, .. }| seconds),
+            FailureKind::Peak => self.peak.map_or(0, |peak| peak.seconds),
             _ => FAULT_SECONDS,
         }
     }

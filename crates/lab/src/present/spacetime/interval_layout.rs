@@ -85,7 +85,7 @@ pub(crate) struct UncertaintyBar {
 
 /// A range of x coordinates.
 #[derive(Clone, Copy, Debug, PartialEq, Default)]
-pub(crate) struct Extent {
+pub struct Extent {
     pub left: f64,
     pub right: f64,
 }

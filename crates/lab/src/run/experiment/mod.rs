@@ -3,6 +3,9 @@
 //! The *cursor* is the simulation's current position. The *frontier* is the furthest position that has been
 //! simulated, and the recording reaches up to it. Moving the cursor back restores a snapshot and replays from
 //! there.
+//!
+//! An *instance* is one system in the run. Most runs have only the *main* instance. A design nests further systems, such
+//! as its database, which are its *members*. Prometheus is one more instance, if the scenario asks for `monitoring`.
 
 pub mod bookmark;
 mod caches;
@@ -86,6 +89,7 @@ pub struct Experiment {
     pub(crate) is_part: bool,
     /// The simulation at the cursor.
     pub(crate) simulation: Box<dyn Simulation>,
+    /// Where the main instance's behavior is defined, such as in a built-in system or in the user's code.
     pub(crate) definition: Definition,
     /// The capabilities of the main instance's system.
     pub(crate) capabilities: &'static Capabilities,
@@ -138,6 +142,7 @@ impl Experiment {
         let Assembly { mut simulation, mut instances, groups } = run;
         simulation.record_details(options.record_details);
         if !options.trace_requests {
+            // A member that reports guarantees of its own is graded by a replay, so it still keeps its inputs.
             // The members are numbered from 0, but their instances follow the main one.
             let members = 0..simulation.members().len();
             let graded: Vec<usize> =
@@ -147,13 +152,13 @@ impl Experiment {
         numbering::assign(&mut instances);
         let definition = Definition::of(&scenario);
         let is_judged_by_workload = definition.runner().is_judged_by_workload();
-        // Monitors are polled when a sample is taken, so they need samples.
+        // Monitors look for lost writes and unreachable keys whenever a sample is taken, so they need the details.
         if options.watch_invariants && options.record_details && !is_judged_by_workload {
             instances[MAIN_INSTANCE].start_monitors();
         }
         let mut node_names = Vec::new();
         for instance in &instances {
-            // A member's nodes are already listed with the main instance's, so only monitoring adds any.
+            // A member's nodes are already listed with the main instance's, so only Prometheus adds any.
             let nodes = &instance.numbering.simulation_in(simulation.as_ref()).core().meta;
             let added = node_names.len()..instance.nodes().end as usize;
             node_names.extend(added.map(|node| nodes[node].name.clone()));
@@ -352,8 +357,8 @@ impl Experiment {
         client.map_or_else(String::new, |client| self.node_name(*client))
     }
 
-    /// Makes keys and values appear as the scenario's view asks, until the result is dropped. Every way from a frontend to a
-    /// text passes through a call of this. That includes simulating, during which nodes write their notes.
+    /// Makes keys and values appear as the scenario's view asks, until the result is dropped. Call this before producing
+    /// any text for the user. That includes simulating, because nodes write their notes as they run.
     pub(crate) fn use_names(&self) -> NamingScope {
         self.recorder.naming.enter()
     }

@@ -3,6 +3,8 @@
 //! Because runs are deterministic, any earlier moment can be reproduced by restoring one of the [`snapshots`]
 //! and simulating forward. A [`replay`] does so on a separate copy, which leaves the experiment's cursor in
 //! place.
+//!
+//! Replaying is slow if the nodes run the user's JavaScript, so such a run also keeps [`waypoints`] and a [`step_log`].
 
 pub(crate) mod replay;
 pub(crate) mod snapshots;
@@ -41,7 +43,9 @@ impl Position {
 #[derive(Clone)]
 pub(crate) struct TimeTravel {
     pub snapshots: Snapshots,
+    /// Temporary copies of the simulation from shortly before the cursor. They are nearer than the latest snapshot.
     pub waypoints: Waypoints,
+    /// The trace of the most recent events, so that showing them needs no replay.
     pub step_log: StepLog,
     /// A recently visited time, and the number of events before it. It saves a replay.
     pub instant_start: Option<Position>,
@@ -85,7 +89,7 @@ impl TimeTravel {
         }
     }
 
-    /// Estimates the interpreter's work for a replay that ends with this event.
+    /// Estimates how long the user's JavaScript runs in a replay that ends with this event (µs).
     pub(crate) fn work_to_replay(&self, event: u64) -> u64 {
         let (start, _) = self.starting_point(&|position| position.events < event);
         match self.step_log.steps(start.events() + 1, event) {

@@ -55,7 +55,7 @@ const DEFAULT_SEEDS: i64 = 5;
 /// A valid scorecard.
 #[derive(Clone)]
 pub struct Scorecard {
-    /// The document, without short forms.
+    /// The document, with every shorthand written out.
     document: Value,
     seeds: Vec<u64>,
     /// The scenario of each row without any column.
@@ -77,7 +77,9 @@ impl Scorecard {
         if Block::is_id(path) { Ok(path.to_owned()) } else { Ok(extract_json(path)?.unwrap_or_default()) }
     }
 
-    /// Returns the document in a text, which is YAML, JSON or the id of a built-in scorecard. Only its outline is checked.
+    /// Returns the document in a text, which is YAML, JSON or the id of a built-in scorecard.
+    ///
+    /// This is the first half of [`Self::read`]. It checks the document's fields, but not the scenarios in its cells.
     ///
     /// # Errors
     /// Returns the mistakes, in the order of their lines.
@@ -86,15 +88,16 @@ impl Scorecard {
             return Err(vec![Mistake { line: 1, text: translate("scorecard-empty", &[]) }]);
         }
         let block = Block::parse(source)?;
-        let own = if Block::is_id(source) {
+        let written = if Block::is_id(source) {
             serde_json::json!({BUILT_IN: source.trim()})
         } else {
             block.document()
         };
-        Self::outline(own).map_err(|problems| block.locate(&problems))
+        Self::expand(written).map_err(|problems| block.locate(&problems))
     }
 
-    fn outline(mut document: Value) -> Result<Value, Problems> {
+    /// Fills in what the document inherits from a built-in scorecard, writes out its shorthands and checks its fields.
+    fn expand(mut document: Value) -> Result<Value, Problems> {
         if document.get("system").is_some() && !crate::catalog::files::is_scorecard(&document) {
             return Err(problem("", "scorecard-is-scenario", &[]));
         }
@@ -102,11 +105,9 @@ impl Scorecard {
         if let Some(id) = document.as_object_mut().and_then(|fields| fields.shift_remove(BUILT_IN)) {
             let id = id.as_str().map_or_else(|| json::compact(&id), str::to_owned);
             let unknown = || unknown_name("unknown_name", BUILT_IN, "problem-a-pattern", &id, BUILT_IN_IDS);
-            let own = std::mem::replace(
-                &mut document,
-                built_in::document(&id).ok_or_else(|| Problems::one(unknown()))?,
-            );
-            crate::teach::figure::merge(&mut document, &own);
+            let mut inherited = built_in::document(&id).ok_or_else(|| Problems::one(unknown()))?;
+            crate::teach::figure::merge(&mut inherited, &document);
+            document = inherited;
         }
         check_scorecard(&mut document, catalog())?;
         Ok(document)
@@ -122,8 +123,8 @@ impl Scorecard {
         Self::new(document).map_err(|problems| block.locate(&problems))
     }
 
+    /// Plans the runs of every cell in a [parsed](Self::parse) document, and checks them against the limits.
     fn new(document: Value) -> Result<Self, Problems> {
-        let document = Self::outline(document)?;
         let number = |value: &Value| json::to_integer(value).unwrap_or(DEFAULT_SEEDS) as u64;
         let seeds: Vec<u64> = match &document["seeds"] {
             Value::Array(seeds) => seeds.iter().map(number).collect(),
@@ -145,7 +146,7 @@ impl Scorecard {
         plan::systems(document).unwrap_or_default()
     }
 
-    /// The document, without short forms.
+    /// The document, with every shorthand written out.
     pub fn document(&self) -> &Value {
         &self.document
     }

@@ -78,8 +78,11 @@ pub static BULLY: Algorithm = Algorithm {
 
 parameters! {
     pub(crate) struct Config {
+        /// How often the coordinator asks the others whether they follow it.
         check: Nanos = duration(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        /// How long the coordinator may be silent before a node starts an election.
         patience: Nanos = duration(SECOND, MILLISECOND, 3600 * SECOND),
+        /// How long a candidate waits for an answer from a higher node.
         timeout: Nanos = duration(200 * MILLISECOND, MILLISECOND, 60 * SECOND),
         service: Nanos = SERVICE_TIME,
         broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
@@ -102,19 +105,23 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     synchronous_promises("").map(|promise| Promise { promised, ..promise }).to_vec()
 }
 
+/// The indexes of the default roles.
+const SERVER_ROLE: u8 = 0;
+const CLIENT_ROLE: u8 = 1;
+
 /// Builds the cluster with its concrete node type, so that tests can inspect the servers.
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
     let nodes = servers.iter().map(|me| {
         let name = format!("n{}", me.0 + 1);
         let config = Config::of(setup.settings_of(&name));
-        let mut meta = setup.meta(name, 0);
+        let mut meta = setup.meta(name, SERVER_ROLE);
         meta.workers = 1;
         (meta, Server::new(Arc::new(config), *me, setup.nodes))
     });
     let clients = ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Leader)
         .with_objects(BULLY.operations);
-    hosted_cluster(setup, nodes.collect(), clients, 1)
+    hosted_cluster(setup, nodes.collect(), clients, CLIENT_ROLE)
 }
 
 #[cfg(test)]

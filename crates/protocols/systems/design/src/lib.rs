@@ -54,7 +54,7 @@ pub const SYSTEM: System = System {
     vocabulary: &VOCABULARY,
 };
 
-/// The payment provider's disk holds the idempotency keys. Each part has its own system's fault model.
+/// An external API, such as a payment provider, keeps its idempotency keys on disk. Each part has its own system's fault model.
 static FAULT_MODEL: FaultModel =
     FaultModel { dependencies: &[Dependency::disks(&["api"])], ..FaultModel::DEFAULT };
 
@@ -93,6 +93,7 @@ pub static DESIGN: Algorithm = Algorithm {
     actions: &[ActionKind::on_system(PURGE)],
     uses: |_| Uses::DATA,
     promises: |_| promises::ALL.to_vec(),
+    // Each of these guarantees is decided by the invariant with the same id.
     invariants: &[
         Invariant::equivalent_to(CHARGED_ONCE, CHARGED_ONCE).needs(Needs::Request),
         Invariant::equivalent_to(PAID_SHIPPED, PAID_SHIPPED).needs(Needs::Request),
