@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use netsplit_lab::Experiment;
 use netsplit_lab::present::causality;
 use netsplit_lab::present::spacetime::{
-    ClockSample, EventDot, LogicalTime, SpaceTime, SpaceTimeBuilder, VectorEntry, lane_index, space_time,
+    ClockSample, EventDot, LogicalTime, SpaceTime, SpaceTimeBuilder, lane_index, space_time,
 };
 use netsplit_lab::run::marks::Period;
 use netsplit_lab::scenario::{Duration, Fault, Scenario, Target};

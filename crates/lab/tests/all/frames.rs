@@ -2,7 +2,7 @@
 
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::present::frame::{BadgeFrame, QueueFrame};
-use netsplit_lab::present::spacetime::{ArrowPath, HeldPeriod, space_time};
+use netsplit_lab::present::spacetime::{ArrowPath, space_time};
 use netsplit_lab::scenario::{self, Action, Duration, Fault, Target};
 use netsplit_lab::{Experiment, Frame, default_scenario, gallery};
 

@@ -2,7 +2,6 @@
 
 use netsplit_lab::catalog::declarations::{algorithm_index, catalog};
 use netsplit_lab::present::narration::{self, CaptionKind, ServiceState};
-use netsplit_lab::run::marks::EventMark;
 use netsplit_lab::scenario::catalogue::TargetKind;
 use netsplit_lab::scenario::{Scenario, read, to_value};
 use netsplit_lab::teach::explanation::{

@@ -8,7 +8,7 @@ use netsplit_lab::run::experiment::statistics::OperationCounts;
 use netsplit_lab::scenario::{Scenario, to_value};
 use netsplit_lab::{Experiment, Grade, default_scenario, workbench_scenario};
 use netsplit_protocols::registry;
-use netsplit_sim::scene::{Board, Chip, Fill, Scene, Table, Tone, TrendFault, TrendSample};
+use netsplit_sim::scene::{Board, Chip, Fill, Scene, Table, Tone, TrendFault};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_testkit::documents::{self, advance, open_scenario};
 use netsplit_testkit::stories::story;

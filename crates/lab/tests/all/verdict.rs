@@ -2,7 +2,7 @@
 
 use netsplit_lab::check::promises::{DEFAULT_STEP_BUDGET, check_declared, check_one};
 use netsplit_lab::scenario::{Duration, Fault, Operation, Scenario, Target};
-use netsplit_lab::{Experiment, ExplainedCounts, Grade, LinearizationPoint, ValueChange};
+use netsplit_lab::{Experiment, ExplainedCounts, Grade, LinearizationPoint};
 use netsplit_protocols::operations::{Model, Object};
 use netsplit_testkit::stories::seek_to_end;
 use netsplit_testkit::{documents, results};

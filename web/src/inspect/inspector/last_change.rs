@@ -5,7 +5,6 @@
 
 use netsplit_lab::NodeFrame;
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::present::frame::FactFrame;
 use netsplit_lab::present::node_diff::{FieldChange, NodeDiff};
 
 use super::view::{property_row, section_title};

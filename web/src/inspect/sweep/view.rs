@@ -5,7 +5,6 @@ use netsplit_lab::batch::sweep::{
     ConfidenceInterval, Histogram, Rate, SeedResult, Spread, check_title, is_sample_count, metric_names,
     rate_of, round_histogram, seeds_by_outcome, spread_of,
 };
-use netsplit_lab::i18n::labeled::Labeled;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::present::breakpoint_choices::metric_choices;
 use yew::prelude::*;

@@ -70,6 +70,7 @@ mod tests {
     use crate::catalog::declarations::catalog;
     use crate::catalog::gallery::gallery;
     use crate::present::breakpoint_choices::fact_choices;
+    use crate::present::frame::FactFrame;
     use crate::run::experiment::Options;
 
     /// The number of times that the test looks at the nodes of each run.

@@ -5,7 +5,7 @@ mod narration;
 mod settings;
 
 use netsplit_lab::Experiment;
-use netsplit_lab::present::frame::{FactFrame, TableRowFrame, inspect_node};
+use netsplit_lab::present::frame::inspect_node;
 use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::stage::{Options, Picture, describe_board};
 use netsplit_lab::teach::story::{STAGE_SIZES, StageSize};
