@@ -100,7 +100,7 @@ impl Client {
         if count > self.quorums.faulty && self.driver.is_in_flight(reply.number) {
             ctx.note(|| {
                 let text = Text::new("pbft-accepts-result").with("count", count);
-                matching.clone().fold(text, |text, reply| text.with(REPLIER_ARG, reply.sender.0))
+                matching.clone().fold(text, |text, reply| text.with(REPLIER_ARG, *reply.sender))
             });
             // At least one of the senders is correct, so the lowest view is not exaggerated.
             self.view = matching.map(|reply| reply.view).min().unwrap_or(0).max(self.view);
