@@ -70,9 +70,9 @@ pub struct Harm {
     pub operations: Operations,
     /// The names of the affected clients, if it spares the others.
     pub clients: Vec<String>,
-    /// The number of violations, failed requests or slow requests, or the length of an outage. For work, it is the time
-    /// lost.
-    pub amount: Nanos,
+    /// The number of violations, failed requests or slow requests, or the length of an outage (ns). For work, it is the time
+    /// lost (ns).
+    pub amount: u64,
     /// Its start and its end. One that still goes on ends with the period that was looked at. For a violation, both
     /// are the time of its first occurrence.
     pub from_ns: Nanos,

@@ -16,8 +16,8 @@ use crate::run::timeline::faults::names_mut;
 /// The time that a run continues after its violation, so that there is something to see.
 const TAIL: Nanos = 200 * MILLISECOND;
 /// The number of different timings with which a removal is tried, and the difference between two.
-const RETRIES: Nanos = 24;
-const RETRY_SHIFT: u64 = 10 * MILLISECOND;
+const RETRIES: u64 = 24;
+const RETRY_SHIFT: Nanos = 10 * MILLISECOND;
 /// The length beyond which a script counts as long.
 const MAX_SCRIPT_LEN: usize = 120;
 /// The passes that try several edits per entry are skipped if more entries than this remain.
