@@ -46,8 +46,8 @@ pub struct Request {
     /// A random draw for sampling the service time. Each server applies its own distribution to it, so an
     /// expensive request is expensive on any server.
     ///
-    /// If the servers have [cores](netsplit_sim::composite::set_cores), it is the query time instead.
-    pub work_draw: Nanos,
+    /// If the servers have [cores](netsplit_sim::composite::set_cores), it is the query time (ns) instead.
+    pub work_draw: u64,
     /// The highest [`Reply::session`] that the client has received, or 0. It may instead be [`ASKING`], or,
     /// with [`ClientConfig::sends_timestamps`], the operation's timestamp (µs). With
     /// [`NearestServers::with_fallback`], it holds the servers that the client cannot reach.
