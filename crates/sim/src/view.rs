@@ -285,7 +285,7 @@ pub struct TableRow {
     pub hue: Hue,
 }
 
-/// What a node believes about one peer.
+/// A node's belief about the state of one peer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PeerState {
     pub node: u32,

@@ -41,7 +41,7 @@ pub struct Guarantee {
     pub assumptions: Vec<String>,
 }
 
-/// What a guarantee needs of one parameter.
+/// A condition that one parameter must meet for a guarantee to apply.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize_tuple)]
 pub struct SettingCondition {
     /// The parameter's id.

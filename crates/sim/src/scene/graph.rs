@@ -25,7 +25,7 @@ pub struct Curve {
     pub label: String,
     /// The stretches of the line between its gaps.
     pub segments: Vec<Vec<CurvePoint>>,
-    /// What the line shows, which decides its color.
+    /// The line's meaning, which decides its color.
     pub kind: CurveKind,
     /// Whether it is drawn as a filled area instead of as connected dots.
     pub is_area: bool,
@@ -40,7 +40,7 @@ impl Curve {
     setters!([], [kind: CurveKind, is_area: bool]);
 }
 
-/// What a [`Curve`] shows.
+/// The meaning of a [`Curve`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum CurveKind {
     #[default]

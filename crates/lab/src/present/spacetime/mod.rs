@@ -67,7 +67,7 @@ pub struct Lane {
     pub readings: Vec<ClockReading>,
 }
 
-/// What a node's wall clock read at a true time.
+/// A reading of a node's wall clock, with the true time at which it was taken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize_tuple)]
 pub struct ClockSample {
     pub time: Nanos,

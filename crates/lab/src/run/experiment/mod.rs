@@ -89,7 +89,7 @@ pub struct Experiment {
     pub(crate) is_part: bool,
     /// The simulation at the cursor.
     pub(crate) simulation: Box<dyn Simulation>,
-    /// Where the main instance's behavior is defined, such as in a built-in system or in the user's code.
+    /// The source of the main instance's behavior: a built-in system, a design or the user's code.
     pub(crate) definition: Definition,
     /// The capabilities of the main instance's system.
     pub(crate) capabilities: &'static Capabilities,

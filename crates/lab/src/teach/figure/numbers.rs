@@ -18,7 +18,7 @@ use crate::run::monitors::lost_writes::{
 use crate::run::monitors::overtaken_writes;
 use crate::run::roles::request_counts;
 
-/// What a [`Common`] number measures.
+/// The quantity that a [`Common`] number measures.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Quantity {
     Count,
